@@ -1,5 +1,5 @@
 gordian_add_module(kube
-    SOURCES analysis.cpp containers.cpp controllers.cpp extractor.cpp fields.cpp kinds.cpp placement.cpp problem.cpp
-            relations.cpp selector.cpp services.cpp store.cpp volumes.cpp
+    SOURCES analysis.cpp containers.cpp controllers.cpp drain.cpp extractor.cpp fields.cpp kinds.cpp placement.cpp
+            problem.cpp relations.cpp replacement.cpp restart.cpp risks.cpp selector.cpp services.cpp store.cpp volumes.cpp
     LINK gordian_core
     PRIVATE_LINK gordian_guard yaml-cpp)

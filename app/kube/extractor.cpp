@@ -53,7 +53,7 @@ Json parsed(const QByteArray &text, bool isYaml)
     if (!text.contains("metadata")) {
         return {};
     }
-    return (isYaml ? yamlTree(text).map(jsonOf) : parseJson(text)).value_or(Json());
+    return isYaml ? jsonOfYaml(text) : parseJson(text).value_or(Json());
 }
 
 /// A manifest says what is wanted, not what is.
@@ -110,6 +110,11 @@ bool opensYaml(QByteArrayView line)
 }
 
 } // namespace
+
+Json jsonOfYaml(const QByteArray &text)
+{
+    return yamlTree(text).map(jsonOf).value_or(Json());
+}
 
 QByteArray Extractor::add(QByteArrayView block)
 {

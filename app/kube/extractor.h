@@ -15,6 +15,9 @@ namespace gordian::kube {
 
 struct Kind;
 
+/// With the types that kubectl gives to scalars. Null if it is invalid.
+nlohmann::json jsonOfYaml(const QByteArray &text);
+
 class Extractor {
 public:
     /// Returns what is left of the text so far. A document stays in it if rules for text may need it: it has

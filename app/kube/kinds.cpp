@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <sstream>
 
 namespace gordian::kube {
@@ -55,7 +56,7 @@ constexpr auto kPodFields =
 
 constexpr auto kKinds = std::to_array<Kind>({
     {"Node", "v1", "nodes", "no", false,
-     "spec{unschedulable taints{key value effect}} status{allocatable addresses "
+     "spec{podCIDRs unschedulable taints{key value effect}} status{allocatable addresses "
      "conditions{type status reason message lastTransitionTime lastHeartbeatTime}}"},
     {"Pod", "v1", "pods", "po", true, kPodFields},
     {"Namespace", "v1", "namespaces", "ns", false, "status{phase " GORDIAN_CONDITIONS "}"},
@@ -83,10 +84,74 @@ constexpr auto kKinds = std::to_array<Kind>({
      "spec{scaleTargetRef} status{" GORDIAN_CONDITIONS "}"},
     {"NetworkPolicy", "networking.k8s.io/v1", "networkpolicies", "netpol", true,
      "spec{podSelector ingress{ports}}"},
+    // The slices of the controller only repeat the pods.
+    {"EndpointSlice", "discovery.k8s.io/v1", "endpointslices", "", true,
+     "endpoints{addresses conditions{ready}}",
+     "&labelSelector=endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"},
     // Last, so that they are newer than the status that they explain, and the first to be cut off.
     {"Event", "v1", "events", "ev", true,
      "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
-     "series"},
+     "series",
+     // Most events report progress, and the server can leave those out.
+     "&fieldSelector=reason!=Scheduled,reason!=Pulled,reason!=Created,reason!=Started,"
+     "reason!=SuccessfulCreate,reason!=SuccessfulDelete,reason!=ScalingReplicaSet,reason!=Completed"},
+});
+
+#define GORDIAN_NEEDS                                                                                        \
+    "name image imagePullPolicy restartPolicy ports{hostPort protocol} resources{requests} "                 \
+    "env{valueFrom{configMapKeyRef secretKeyRef}} envFrom{configMapRef secretRef} "                          \
+    "volumeMounts{name readOnly subPath} securityContext{seccompProfile{localhostProfile}}"
+
+// In place of a command and its arguments, the node sends the names of the Services that they wait for.
+constexpr auto kRunningPodFields =
+    "metadata{managedFields{manager "
+    "fieldsV1{f:metadata{f:labels} f:spec{f:containers{} f:tolerations{} f:nodeName}}}} "
+    "spec{nodeName hostNetwork nodeSelector schedulerName readinessGates overhead priorityClassName "
+    "runtimeClassName serviceAccountName tolerations{key operator value effect} "
+    "topologySpreadConstraints{topologyKey whenUnsatisfiable} securityContext{seccompProfile} "
+    "affinity{nodeAffinity" GORDIAN_REQUIRED " podAffinity" GORDIAN_REQUIRED
+    " podAntiAffinity" GORDIAN_REQUIRED "} "
+    "volumes{name emptyDir{} gitRepo{} hostPath persistentVolumeClaim{claimName} "
+    "ephemeral{volumeClaimTemplate{spec{storageClassName}}} configMap{name optional items{key}} "
+    "secret{secretName optional} projected{sources{configMap{name optional} secret{name optional}}}} "
+    "containers{" GORDIAN_NEEDS "} initContainers{waitsFor alsoWaitsFor " GORDIAN_NEEDS "}} "
+    "status{phase podIP conditions{type status} containerStatuses{name image imageID state{running}}}";
+
+constexpr auto kWebhookFields =
+    "webhooks{name failurePolicy matchConditions{} namespaceSelector objectSelector "
+    "clientConfig{service{namespace name}} rules{resources operations}}";
+
+constexpr auto kPreflightKinds = std::to_array<Kind>({
+    {"Node", "v1", "nodes", "", false,
+     "spec{taints{key value effect}} status{allocatable addresses images{names}}"},
+    {"Pod", "v1", "pods", "", true, kRunningPodFields},
+    {"Namespace", "v1", "namespaces", "", false, ""},
+    {"Service", "v1", "services", "", true,
+     "spec{selector externalName externalIPs internalTrafficPolicy externalTrafficPolicy}"},
+    {"Endpoints", "v1", "endpoints", "", true,
+     "metadata{managedFields{manager}} subsets{addresses{ip targetRef{name}}}"},
+    {"PersistentVolumeClaim", "v1", "persistentvolumeclaims", "", true, "spec{volumeName} status{phase}"},
+    {"PersistentVolume", "v1", "persistentvolumes", "", false,
+     "spec{accessModes claimRef{} hostPath{} nodeAffinity storageClassName}"},
+    {"StorageClass", "storage.k8s.io/v1", "storageclasses", "", false, ""},
+    {"PriorityClass", "scheduling.k8s.io/v1", "priorityclasses", "", false, ""},
+    {"RuntimeClass", "node.k8s.io/v1", "runtimeclasses", "", false, ""},
+    {"StatefulSet", "apps/v1", "statefulsets", "", true,
+     "spec{podManagementPolicy updateStrategy{type}} status{replicas updatedReplicas}"},
+    {"Job", "batch/v1", "jobs", "", true, "spec{backoffLimit podFailurePolicy{}} status{active failed}"},
+    {"PodDisruptionBudget", "policy/v1", "poddisruptionbudgets", "", true,
+     "spec{selector} status{disruptionsAllowed expectedPods}"},
+    {"ResourceQuota", "v1", "resourcequotas", "", true, "spec{scopes scopeSelector{}} status{hard used}"},
+    {"ValidatingWebhookConfiguration", "admissionregistration.k8s.io/v1", "validatingwebhookconfigurations",
+     "", false, kWebhookFields},
+    {"MutatingWebhookConfiguration", "admissionregistration.k8s.io/v1", "mutatingwebhookconfigurations", "",
+     false, kWebhookFields},
+    {"ServiceAccount", "v1", "serviceaccounts", "", true, ""},
+    {"ConfigMap", "v1", "configmaps", "", true,
+     "metadata{managedFields{time fieldsV1{f:data{}}}} data{*{}} binaryData{*{}}"},
+    {"Secret", "", "secrets", "", true, ""},
+    {"Event", "v1", "events", "", true, "involvedObject{kind namespace name uid} message lastTimestamp",
+     "&fieldSelector=reason=FailedMount"},
 });
 
 struct Field {
@@ -95,19 +160,19 @@ struct Field {
     std::vector<Field> below;
 };
 
-/// Up to the closing brace, or the end.
-std::vector<Field> readFields(std::istream &words)
+/// Up to the closing brace, or the end. A field may be named twice.
+void readFields(std::istream &words, std::vector<Field> &fields)
 {
-    std::vector<Field> fields;
+    Field *last = nullptr;
     for (std::string word; words >> word && word != "}";) {
         if (word == "{") {
-            fields.back().isWhole = false;
-            fields.back().below = readFields(words);
+            last->isWhole = false;
+            readFields(words, last->below);
         } else {
-            fields.push_back({word, true, {}});
+            const auto known = std::ranges::find(fields, word, &Field::name);
+            last = known == fields.end() ? &fields.emplace_back(Field{word, true, {}}) : &*known;
         }
     }
-    return fields;
 }
 
 /// With spaces around the braces.
@@ -119,14 +184,16 @@ QByteArray fieldWords(const Kind &kind)
 const std::vector<Field> &fieldsOf(const Kind &kind)
 {
     static const auto all = [] {
-        std::array<std::vector<Field>, kKinds.size()> trees;
-        for (std::size_t i = 0; i < kKinds.size(); ++i) {
-            std::istringstream words(fieldWords(kKinds.at(i)).toStdString());
-            trees.at(i) = readFields(words);
+        std::map<const Kind *, std::vector<Field>> trees;
+        for (const Purpose purpose : {Purpose::Diagnosis, Purpose::Preflight}) {
+            for (const Kind &each : kinds(purpose)) {
+                std::istringstream words(fieldWords(each).toStdString());
+                readFields(words, trees[&each]);
+            }
         }
         return trees;
     }();
-    return all.at(std::size_t(&kind - kKinds.data()));
+    return all.at(&kind);
 }
 
 Json allowed(const Json &value, const std::vector<Field> &fields)
@@ -136,7 +203,11 @@ Json allowed(const Json &value, const std::vector<Field> &fields)
     }
     Json kept = Json::object();
     for (const Field &field : fields) {
-        if (const Json &member = valueAt(value, field.name); !member.is_null()) {
+        if (field.name == "*") {
+            for (const auto &[key, member] : jsonMembers(value)) {
+                kept[key] = allowed(member, field.below);
+            }
+        } else if (const Json &member = valueAt(value, field.name); !member.is_null()) {
             kept[field.name] = field.isWhole ? member : allowed(member, field.below);
         }
     }
@@ -221,30 +292,27 @@ private:
 QString Kind::listPath(const QString &space) const
 {
     constexpr int kPageSize = 500; // as in kubectl
-    // Most events report progress, and the server can leave those out.
-    static const QString telling = u"&fieldSelector=reason!="_s
-        + u"Scheduled Pulled Created Started SuccessfulCreate SuccessfulDelete ScalingReplicaSet Completed"_s
-              .replace(u' ', u",reason!="_s);
     const QString version = QString::fromLatin1(groupVersion);
     return (version.contains(u'/') ? u"/apis/"_s : u"/api/"_s) + version
         + (space.isEmpty() ? QString() : QString(u"/namespaces/"_s + space)) + u'/' + QLatin1String(resource)
-        + u"?limit="_s + QString::number(kPageSize) + (this == &kKinds.back() ? telling : QString());
+        + u"?limit="_s + QString::number(kPageSize) + QLatin1String(query);
 }
 
-std::span<const Kind> kinds()
+std::span<const Kind> kinds(Purpose purpose)
 {
-    return kKinds;
+    return purpose == Purpose::Diagnosis ? std::span<const Kind>(kKinds) : kPreflightKinds;
 }
 
-const Kind *kindNamed(const QString &name)
+const Kind *kindNamed(const QString &name, Purpose purpose)
 {
     const auto isIt = [&](const char *each) {
         return name.compare(QLatin1String(each), Qt::CaseInsensitive) == 0;
     };
-    const auto found = std::ranges::find_if(kKinds, [&](const Kind &each) {
+    const std::span all = kinds(purpose);
+    const auto found = std::ranges::find_if(all, [&](const Kind &each) {
         return isIt(each.name) || isIt(each.resource) || isIt(each.shortName);
     });
-    return name.isEmpty() || found == kKinds.cend() ? nullptr : &*found;
+    return name.isEmpty() || found == all.end() ? nullptr : &*found;
 }
 
 bool isObjectName(const QString &name)
@@ -286,17 +354,19 @@ QByteArray listLine(const Kind &kind, const QString &space, bool isComplete)
         + compactJson({{"namespace", space}, {"complete", isComplete}}).mid(1) + '\n';
 }
 
-QString listCommands()
+QString listCommands(Purpose purpose)
 {
     QString commands;
-    for (const Kind &kind : kKinds) {
-        commands += u"list %1 '%2' '%3'\n"_s.arg(QLatin1String(kind.name), kind.listPath({}),
-                                                 QLatin1String(fieldWords(kind)));
+    for (const Kind &kind : kinds(purpose)) {
+        const QLatin1String name(kind.name);
+        commands += *kind.groupVersion
+            ? u"list %1 '%2' '%3'\n"_s.arg(name, kind.listPath({}), QLatin1String(fieldWords(kind)))
+            : u"names %1 %2\n"_s.arg(name, QLatin1String(kind.resource));
     }
     return commands;
 }
 
-QByteArray linesFromNode(const QByteArray &output)
+QByteArray linesFromNode(const QByteArray &output, Purpose purpose)
 {
     QByteArray lines;
     ObjectParts parts;
@@ -309,17 +379,17 @@ QByteArray linesFromNode(const QByteArray &output)
         const bool isWhole = parts.restore(value);
         if (line.startsWith(ObjectParts::kPrefix)) {
             parts.add(line, isWhole ? value : Json(), line.size() + parts.restoredBytes() - restored);
-        } else if (const Kind *kind = kindNamed(name); kind && isWhole) {
+        } else if (const Kind *kind = kindNamed(name, purpose); kind && isWhole) {
             lines += storedLine(value, *kind);
         } else if (name.endsWith(u"List")) {
             const bool isComplete = !std::exchange(hasLoss, false) && isTrueAt(value, "complete");
-            finished.insert(isComplete ? kindNamed(name.chopped(4)) : nullptr);
+            finished.insert(isComplete ? kindNamed(name.chopped(4), purpose) : nullptr);
         } else if (!line.isEmpty()) {
             parts.clear();
             hasLoss = true;
         }
     }
-    for (const Kind &kind : kKinds) {
+    for (const Kind &kind : kinds(purpose)) {
         lines += listLine(kind, {}, finished.contains(&kind));
     }
     return lines;

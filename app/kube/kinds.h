@@ -13,21 +13,29 @@
 
 namespace gordian::kube {
 
+/// Each has its own kinds and fields, and its own store.
+enum class Purpose {
+    Diagnosis,
+    Preflight, ///< what a drain or a reboot would do; read only on a node
+};
+
 struct Kind {
     const char *name; ///< "Deployment"
-    const char *groupVersion; ///< "apps/v1"
+    const char *groupVersion; ///< "apps/v1"; empty if only the names are listed
     const char *resource; ///< "deployments"
     const char *shortName; ///< "deploy"
     bool isNamespaced;
-    const char *fields; ///< the allowlist: "a b{c d}". A field without braces is kept with all that it holds.
+    /// The allowlist: "a b{c d}". A field without braces is kept with all that it holds, and * is any key.
+    const char *fields;
+    const char *query = ""; ///< "&labelSelector=..."
 
     /// The API path and query of the first page of the list in one namespace, or in all if `space` is empty.
     QString listPath(const QString &space) const;
 };
 
-std::span<const Kind> kinds();
+std::span<const Kind> kinds(Purpose purpose = Purpose::Diagnosis);
 /// By any name that kubectl accepts, in any case. Null if no such objects are kept.
-const Kind *kindNamed(const QString &name);
+const Kind *kindNamed(const QString &name, Purpose purpose = Purpose::Diagnosis);
 
 /// Whether it can be the name of an object. Such a name is never taken for an option in a command.
 bool isObjectName(const QString &name);
@@ -42,11 +50,11 @@ QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
 /// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.
 QByteArray listLine(const Kind &kind, const QString &space, bool isComplete);
 
-/// For the script that reads the objects on a node: a line "list KIND PATH FIELDS" for each kind. Each name
-/// and brace in FIELDS is a word.
-QString listCommands();
+/// For the script that reads the objects on a node: a line "list KIND PATH FIELDS" or "names KIND RESOURCE"
+/// for each kind. Each name and brace in FIELDS is a word.
+QString listCommands(Purpose purpose);
 /// Turns the output of that script (plugins/workloads/checks/api-objects.sh) into stored lines. A list is
 /// incomplete unless it ends, and all its lines can be read.
-QByteArray linesFromNode(const QByteArray &output);
+QByteArray linesFromNode(const QByteArray &output, Purpose purpose);
 
 } // namespace gordian::kube

@@ -21,20 +21,6 @@ constexpr auto kNodeAffinity = "spec.affinity.nodeAffinity.requiredDuringSchedul
 // A cordon ends; a full node was open to the pod; a taint reserves a node for others.
 enum Distance { Cordoned = 2, Full = 3, Unhealthy = 4, Reserved = 5, ControlPlane = 20 };
 
-QStringList hostPortsOf(const Json &pod)
-{
-    QStringList ports;
-    for (const Json &container : listOf(pod, "spec.containers")) {
-        for (const Json &port : itemsAt(container, "ports")) {
-            if (const int number = integerAt(port, "hostPort"); number > 0) {
-                const QString protocol = textAt(port, "protocol");
-                ports.append(u"%1/%2"_s.arg(number).arg(protocol.isEmpty() ? u"TCP"_s : protocol));
-            }
-        }
-    }
-    return ports;
-}
-
 const Json &allocatable(const Object &node, const QString &resource)
 {
     return valueAt(at(node.json(), "status.allocatable"), resource.toStdString());
@@ -64,7 +50,7 @@ Problem requestProblem(ProblemType type, const Store &store, const Object &pod, 
 } // namespace
 
 /// https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers
-Placement::Resources Placement::requestsOf(const Json &pod)
+Resources requestsOf(const Json &pod)
 {
     Resources running{{u"pods"_s, 1}};
     Resources starting;
@@ -84,6 +70,69 @@ Placement::Resources Placement::requestsOf(const Json &pod)
             + quantityOf(valueAt(at(pod, "spec.overhead"), each.key().toStdString()));
     }
     return running;
+}
+
+QStringList hostPortsOf(const Json &pod)
+{
+    QStringList ports;
+    for (const Json &container : listOf(pod, "spec.containers")) {
+        for (const Json &port : itemsAt(container, "ports")) {
+            if (const int number = integerAt(port, "hostPort"); number > 0) {
+                const QString protocol = textAt(port, "protocol");
+                ports.append(u"%1/%2"_s.arg(number).arg(protocol.isEmpty() ? u"TCP"_s : protocol));
+            }
+        }
+    }
+    return ports;
+}
+
+QString lastingTaint(const Object &node, const Json::array_t &tolerations)
+{
+    for (const Json &taint : listOf(node.json(), "spec.taints")) {
+        const QString key = textAt(taint, "key");
+        if (textAt(taint, "effect") != u"PreferNoSchedule" && key != u"node.kubernetes.io/unschedulable"
+            && key != u"ToBeDeletedByClusterAutoscaler" && !tolerates(tolerations, taint)) {
+            return key;
+        }
+    }
+    return {};
+}
+
+QString unmetConstraint(const Store &store, const Object &pod, const Object &node)
+{
+    if (const QString taint = lastingTaint(node, listOf(pod.json(), "spec.tolerations")); !taint.isEmpty()) {
+        return u"taint "_s + taint;
+    }
+    Selector wanted = Selector::ofMap(at(pod.json(), "spec.nodeSelector"));
+    for (const Json &spread : listOf(pod.json(), "spec.topologySpreadConstraints")) {
+        if (textAt(spread, "whenUnsatisfiable") == u"DoNotSchedule") {
+            wanted.requirements.append({textAt(spread, "topologyKey"), u"Exists"_s, {}});
+        }
+    }
+    const auto unmetKey = [&](const Selector &selector) {
+        const auto unmet = std::ranges::find_if_not(
+            selector.requirements, [&](const Requirement &each) { return each.matches(node.labels); });
+        return unmet == selector.requirements.cend() ? QString() : QString(u' ' + unmet->key);
+    };
+    if (!wanted.matches(node.labels)) {
+        return u"nodeSelector"_s + unmetKey(wanted);
+    }
+    QVector<std::pair<QString, const Json *>> affinities{{u"nodeAffinity"_s, &at(pod.json(), kNodeAffinity)}};
+    for (const Json &each : listOf(pod.json(), "spec.volumes")) { // an ephemeral volume is created anew
+        const Ref claim{u"PersistentVolumeClaim"_s, pod.ref.space,
+                        textOf(each, "persistentVolumeClaim.claimName")};
+        if (const Object *volume = claim.isNull() ? nullptr : volumeOf(store, claim)) {
+            affinities.append(
+                {u"persistentvolume nodeAffinity"_s, &at(volume->json(), "spec.nodeAffinity.required")});
+        }
+    }
+    for (const auto &[name, affinity] : std::as_const(affinities)) {
+        if (!matchesNode(*affinity, node.ref.name, node.labels)) {
+            const Json::array_t &terms = itemsAt(*affinity, "nodeSelectorTerms");
+            return name + (terms.empty() ? QString() : unmetKey(Selector::of(terms.front())));
+        }
+    }
+    return {};
 }
 
 const Placement::Usage &Placement::usageOf(const Object &node)

@@ -9,6 +9,18 @@
 
 namespace gordian::kube {
 
+using Resources = QMap<QString, double>; ///< in the units of quantityOf()
+
+/// What the pod takes of a node, including one of its "pods".
+Resources requestsOf(const nlohmann::json &pod);
+/// "PORT/PROTOCOL"
+QStringList hostPortsOf(const nlohmann::json &pod);
+/// The key of a taint that keeps a pod with these tolerations off the node; a cordon does not count.
+QString lastingTaint(const Object &node, const std::vector<nlohmann::json> &tolerations);
+/// What keeps a new pod like this one off the node, whatever else runs there: "taint KEY", "nodeSelector
+/// KEY". Empty if nothing does.
+QString unmetConstraint(const Store &store, const Object &pod, const Object &node);
+
 class Placement {
 public:
     explicit Placement(const Store &store) : m_store(store) { }
@@ -18,8 +30,6 @@ public:
     Problem explain(const Object &pod, const nlohmann::json &rejection);
 
 private:
-    using Resources = QMap<QString, double>; ///< in the units of quantityOf()
-
     struct Usage {
         Resources requested;
         QHash<QString, const Object *> hostPorts; ///< by "PORT/PROTOCOL"
@@ -32,7 +42,6 @@ private:
         double shortfall = 0; ///< of a resource
     };
 
-    static Resources requestsOf(const nlohmann::json &pod);
     const Usage &usageOf(const Object &node);
     Obstacle unmatchedLabels(const Object &pod) const;
     std::optional<Obstacle> oversizedRequest(const Object &pod, const Objects &nodes) const;

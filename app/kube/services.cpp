@@ -10,6 +10,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <numeric>
 
 namespace gordian::kube {
 
@@ -37,6 +38,38 @@ bool isTypo(const QString &one, const QString &other)
     static const QRegularExpression serial(uR"(\d+|\b[a-zA-Z]{1,2}\b)"_s);
     return QString(one).remove(serial) != QString(other).remove(serial)
         && editDistance(one, other) <= kMaxTypos;
+}
+
+/// IPv4 only; false for anything else.
+bool isInRange(const QString &address, const QString &cidr)
+{
+    const auto numberOf = [](const QString &text) {
+        const QStringList bytes = text.split(u'.');
+        return bytes.size() != 4
+            ? -1
+            : std::accumulate(bytes.cbegin(), bytes.cend(), qint64(0), [](qint64 sum, const QString &each) {
+                  return sum << 8 | (each.toInt() & 0xff);
+              });
+    };
+    const int hostBits = 32 - std::clamp(cidr.section(u'/', 1).toInt(), 0, 32);
+    return numberOf(address) >= 0
+        && numberOf(address) >> hostBits == numberOf(cidr.section(u'/', 0, 0)) >> hostBits;
+}
+
+/// No controller removes a deleted pod from a restored or handwritten slice. An address outside the pod
+/// ranges can be a server of any kind.
+bool isOfDeletedPod(const Store &store, const QString &address)
+{
+    const auto hasRange = [&](const Object *node) {
+        return std::ranges::any_of(textsAt(valueAt(node->json(), "spec"), "podCIDRs"),
+                                   [&](const QString &cidr) {
+                                       return isInRange(address, cidr) && !address.endsWith(u".0")
+                                           && !address.endsWith(u".1"); // the node's own
+                                   });
+    };
+    return std::ranges::any_of(store.all(u"Node"_s), hasRange)
+        && std::ranges::none_of(store.all(u"Pod"_s),
+                                [&](const Object *pod) { return pod->address == address; });
 }
 
 struct Port {
@@ -156,6 +189,45 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
     return isFailing ? std::optional(problem) : std::nullopt;
 }
 
+std::optional<Problem> Services::manualEndpointsProblem(const Object &service)
+{
+    const QString &space = service.ref.space;
+    Objects slices = m_store.all(u"EndpointSlice"_s, space);
+    slices.removeIf([&](const Object *each) {
+        return each->labels.value(u"kubernetes.io/service-name"_s) != service.ref.name;
+    });
+    for (const Object *slice : m_store.listing(u"Pod"_s) == Listing::Complete ? slices : Objects()) {
+        for (const Json &endpoint : itemsAt(slice->json(), "endpoints")) {
+            const QString address = textsAt(endpoint, "addresses").value(0);
+            if (at(endpoint, "conditions.ready") != false
+                && m_store.isOlderThan(slice->created, kSettleSeconds) && isOfDeletedPod(m_store, address)) {
+                Problem problem{.type = EndpointsStale,
+                                .culprit = slice->ref,
+                                .field = u"endpoints"_s,
+                                .actual = address,
+                                .related = service.ref,
+                                .basis = Basis::Inferred};
+                return problem.quote(*slice, "endpoints");
+            }
+        }
+    }
+    const bool lacksEndpoints = slices.isEmpty()
+        && m_store.listing(u"EndpointSlice"_s, space) == Listing::Complete
+        && at(service.json(), "spec.selector").empty() && textOf(service.json(), "spec.clusterIP") != u"None";
+    for (const Object *pod : lacksEndpoints ? unselectedPods(space) : Objects()) {
+        if (const Ref workload = m_store.workloadOf(*pod); workload.name == service.ref.name) {
+            Problem problem{.type = SelectorMissing,
+                            .culprit = service.ref,
+                            .field = u"spec.selector"_s,
+                            .expected = selectorText(selectorFor(*pod, {})),
+                            .related = workload,
+                            .basis = Basis::Inferred};
+            return problem.quote(service, "spec").quote(*pod, "metadata.labels");
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<Problem> Services::portProblem(const Object &service, const Objects &pods, bool isFailing) const
 {
     QVector<Port> declared;
@@ -208,6 +280,10 @@ std::optional<Problem> Services::problemOf(const Object &service, bool isFailing
                                           : portProblem(service, pods, isFailing)) {
             return problem;
         }
+    }
+    if (auto problem =
+            textAt(spec, "type") == u"ExternalName" ? std::nullopt : manualEndpointsProblem(service)) {
+        return problem;
     }
     if (textAt(spec, "type") != u"LoadBalancer" || !itemsAt(spec, "externalIPs").empty()
         || !listOf(service.json(), "status.loadBalancer.ingress").empty()

@@ -24,6 +24,7 @@ public:
 private:
     const Objects &unselectedPods(const QString &space);
     std::optional<Problem> selectorProblem(const Object &service, bool isFailing);
+    std::optional<Problem> manualEndpointsProblem(const Object &service);
     std::optional<Problem> portProblem(const Object &service, const Objects &pods, bool isFailing) const;
 
     const Store &m_store;

@@ -19,6 +19,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+const Kind *storedKind(const QString &name)
+{
+    const Kind *kind = kindNamed(name);
+    return kind ? kind : kindNamed(name, Purpose::Preflight);
+}
+
 Ref refOf(const QString &kind, const Json &names)
 {
     return {kind, textAt(names, "namespace"), textAt(names, "name")};
@@ -117,17 +123,17 @@ void Store::read(QByteArrayView text, int line)
     const Json json = object.parsed();
     const Json &metadata = valueAt(json, "metadata");
     object.ref = refOf(textAt(json, "kind"), metadata);
-    if (const QString &kind = object.ref.kind; kind.endsWith(u"List") && kindNamed(kind.chopped(4))) {
+    if (const QString &kind = object.ref.kind; kind.endsWith(u"List") && storedKind(kind.chopped(4))) {
         m_lists.insert({kind.chopped(4), textAt(json, "namespace")}, isTrueAt(json, "complete"));
     }
     if (const Kind *kind = json.is_null()
-            ? kindNamed(
+            ? storedKind(
                 QString::fromLatin1(text.first(std::min<qsizetype>(text.size(), 64))).section(u'"', 3, 3))
             : nullptr) {
         m_damaged.insert(QLatin1String(kind->name));
     }
     // A saved case can come from anyone.
-    if (!kindNamed(object.ref.kind) || !hasValidNames(json)) {
+    if (!storedKind(object.ref.kind) || !hasValidNames(json)) {
         return;
     }
     object.line = line;
@@ -208,7 +214,7 @@ QStringList Store::unfinishedLists() const
     QStringList resources;
     for (const auto &[list, isComplete] : m_lists.asKeyValueRange()) {
         if (!isComplete) {
-            resources.append(QLatin1String(kindNamed(list.first)->resource));
+            resources.append(QLatin1String(storedKind(list.first)->resource));
         }
     }
     resources.removeDuplicates();

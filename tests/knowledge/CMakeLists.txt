@@ -26,7 +26,7 @@ gordian_add_test(knowledge tst_provenance LINK gordian_test_fixtures gordian_cas
     COST 900)
 gordian_add_test(knowledge tst_suggestions LINK gordian_test_fixtures gordian_casefile gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_runbooks LINK gordian_test_fixtures gordian_report gordian_pluginhost gordian_plugins)
-gordian_add_test(knowledge tst_preflight LINK gordian_cli gordian_plugins)
+gordian_add_test(knowledge tst_preflight LINK gordian_test_fixtures gordian_cli gordian_plugins)
 gordian_add_test(knowledge tst_recoveries LINK gordian_test_fixtures gordian_diagnose gordian_fix gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_quotations LINK gordian_test_fixtures gordian_assistant gordian_cli gordian_plugins
     COST 900)

@@ -6,14 +6,17 @@
 #include "casefile/casestore.h"
 #include "cli/options/commandline.h"
 #include "diagnose/diagnose.h"
+#include "kube/risks.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
 #include "report/formats/brief.h"
 #include "report/formats/calendar.h"
 #include "report/summary/clustercheck.h"
 #include "report/summary/comparison.h"
+#include "support/casefixture.h"
 #include "support/sourcetree.h"
 
+#include <QFile>
 #include <QJsonDocument>
 #include <QTest>
 
@@ -31,6 +34,11 @@ class TestPreflight : public QObject {
     static Case saved(const char *name)
     {
         return CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
+    }
+    static QByteArray contentsOf(const char *name)
+    {
+        QFile file(inSources("tests/data/preflight/") + QLatin1String(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
     ExitCode exitCode(const Case &checked) const
     {
@@ -68,9 +76,9 @@ private slots:
     {
         Case checked = saved("upgrade");
         for (Artifact artifact : saved("upgrade").artifacts) {
-            if (artifact.probe == u"preflight.cluster" && artifact.state == ArtifactState::Collected) {
-                artifact.output += "budget cp1 shop/cart\nunmanaged cp1 shop/debug\n"
-                                   "local-service cp1 shop/agent\nunverified cp1 shop/sync\n";
+            if (artifact.probe == kPreflightObjectsProbe && artifact.state == ArtifactState::Collected) {
+                artifact.output +=
+                    test::storedManifests(contentsOf("several-risks.yaml"), kube::Purpose::Preflight);
                 artifact.sections.clear();
                 checked.put(artifact);
             }
@@ -79,6 +87,39 @@ private slots:
         const QByteArray json = renderJson({checked, diagnosis, m_plugins.knowledge()}, {});
         QVERIFY(json.contains("another: shop/cart") && json.contains("--force: shop/debug"));
         QVERIFY(json.contains("there: shop/agent") && json.contains("not checked: shop/sync"));
+    }
+
+    /// Each case follows its expected risks and a comment. What precedes the first is part of each.
+    void risks_data()
+    {
+        QTest::addColumn<QByteArray>("manifests");
+        QTest::addColumn<QString>("expected");
+        const QStringList parts = QString::fromUtf8(contentsOf("risks.yaml")).split(u"# expected:"_s);
+        for (const QString &part : parts.mid(1)) {
+            QTest::newRow(qPrintable(part.section(u'\n', 1, 1)))
+                << QString(parts.first() + part.section(u'\n', 2)).toUtf8()
+                << part.section(u'\n', 0, 0).trimmed();
+        }
+    }
+
+    void risks()
+    {
+        QFETCH(const QByteArray, manifests);
+        const QByteArray lines = test::storedManifests(manifests, kube::Purpose::Preflight);
+        const kube::Store store(lines);
+        QStringList found;
+        for (const kube::Relation &each : kube::risksIn(store)) {
+            QVERIFY2(m_plugins.knowledge().fact(QLatin1String(each.key)), each.key);
+            found << u"%1 %2 %3"_s
+                         .arg(QString::fromLatin1(each.key).section(u'.', 1), each.value, each.subject)
+                         .trimmed();
+        }
+        QCOMPARE(found.mid(0, 2), QStringList({u"node cp1"_s, u"node w1"_s}));
+        QTEST(found.mid(2).join(u"; "), "expected");
+        QVERIFY(
+            kube::risksIn(
+                kube::Store(lines + kube::listLine(kube::kinds(kube::Purpose::Preflight).back(), {}, false)))
+                .isEmpty());
     }
 
     void missingNodeIsNeverGo()

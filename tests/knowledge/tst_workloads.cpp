@@ -4,9 +4,12 @@
 // Diagnoses API objects: those recorded from the lab, and the handwritten ones in tests/data/objects.
 
 #include "casefile/casestore.h"
+#include "core/lists.h"
 #include "diagnose/diagnose.h"
-#include "kube/problem.h"
+#include "kube/analysis.h"
+#include "kube/relations.h"
 #include "pluginhost/pluginhost.h"
+#include "support/casefixture.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -42,6 +45,19 @@ QStringList problemsIn(const Diagnosis &diagnosis)
     return ids;
 }
 
+/// All that it runs or writes.
+QString textOf(const Fix &fix)
+{
+    QStringList parts{fix.verification.command};
+    for (const Action &action : fix.actions) {
+        parts << action.check << action.command << action.undo << action.apiObject;
+        for (const TextChange &change : action.changes) {
+            parts << change.path << QString::fromUtf8(change.to);
+        }
+    }
+    return parts.join(u'\n');
+}
+
 void verifyWording(const Diagnosis &diagnosis)
 {
     static const QRegularExpression gap(uR"(\{\w+\}|  | [,.:]|^ | $)"_s);
@@ -74,6 +90,10 @@ private slots:
     void healthyPodsChangeNothing();
     void anUnfinishedListProvesNoAbsence();
     void aValueCannotChangeACommand();
+    void relations_data();
+    void relations();
+    void aMessageFillsNoFix();
+    void aRepairOfTheSameNodeLeads();
 
 private:
     Diagnosis diagnose(const Case &investigated) const
@@ -197,6 +217,69 @@ void TestWorkloads::aValueCannotChangeACommand()
              u"kubectl --context=lab -n selector set selector service/web app=web");
     QVERIFY2(cause.steps.value(1).command.contains(u" 'app=$(reboot)"),
              qPrintable(cause.steps.value(1).command));
+}
+
+/// As handwrittenFaults, with complete lists.
+void TestWorkloads::relations_data()
+{
+    QTest::addColumn<QByteArray>("manifests");
+    QTest::addColumn<QString>("expected");
+    for (const QString &part :
+         QString::fromUtf8(contentsOf(u"relations.yml"_s)).split(u"# expected:"_s).mid(1)) {
+        QTest::newRow(qPrintable(part.section(u'\n', 1, 1)))
+            << part.section(u'\n', 2).toUtf8() << part.section(u'\n', 0, 0).trimmed();
+    }
+}
+
+void TestWorkloads::relations()
+{
+    QFETCH(const QByteArray, manifests);
+    const kube::Store store(test::storedManifests(manifests, kube::Purpose::Diagnosis));
+    QStringList found;
+    for (const kube::Relation &each : kube::relationsIn(store, {})) {
+        QVERIFY2(m_plugins.knowledge().fact(QLatin1String(each.key)), each.key);
+        found << u"%1 %2 %3"_s.arg(QLatin1String(each.key), each.subject, each.value).simplified();
+    }
+    for (const kube::Failure &each : kube::analyze(store).failures) {
+        found << u"%1 %2 %3"_s
+                     .arg(QLatin1String(kube::kProblemNames.at(std::size_t(each.problem.type))),
+                          each.problem.culprit.text(), each.problem.actual)
+                     .trimmed();
+    }
+    QTEST(found.join(u"; "), "expected");
+}
+
+void TestWorkloads::aMessageFillsNoFix()
+{
+    Case queried = test::readCaseFixture(inSources("tests/data/base/control-plane.case")).value();
+    Artifact objects = queried.artifacts.first();
+    objects.probe = kObjectsProbe;
+    objects.sections.clear();
+    objects.output =
+        QString::fromUtf8(contentsOf(u"lab.jsonl"_s))
+            .replace(QRegularExpression(uR"(("message":"(?:[^"\\]|\\.)*)\")"_s), u"\\1 T3NANT\""_s)
+            .toUtf8();
+    objects.collectedAt = QDateTime::currentDateTimeUtc();
+    queried.put(objects);
+    const Diagnosis found = diagnose(queried);
+    QStringList offered;
+    for (const CauseVerdict &cause : found.causes) {
+        for (const Fix &fix : cause.fixes) {
+            offered << fix.id;
+            QVERIFY2(!textOf(fix).contains(u"T3NANT"), qPrintable(fix.id));
+        }
+    }
+    QVERIFY2(offered.contains(u"set-image"_s) && offered.contains(u"set-target-port"_s),
+             qPrintable(offered.join(u' ')));
+}
+
+void TestWorkloads::aRepairOfTheSameNodeLeads()
+{
+    const Diagnosis found =
+        diagnose(test::readCaseFixture(inSources("tests/data/objects/lost-node.case")).value());
+    QCOMPARE(mapped(found.causes, &CauseVerdict::id).mid(0, 2),
+             QStringList({u"derived.workloads.held-by-lost-node"_s, u"node-down"_s}));
+    QCOMPARE(found.causes.first().fixes.value(0).id, u"mark-node-out-of-service"_s);
 }
 
 QTEST_GUILESS_MAIN(TestWorkloads)

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "support/casefixture.h"
+#include "core/json.h"
 #include "guard/secretartifact.h"
+#include "kube/extractor.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -120,6 +122,10 @@ private:
         }
         if (word == QLatin1String("probe")) {
             return probe(rest);
+        }
+        if (word == QLatin1String("objects")) {
+            m_hasManifests = true;
+            return probe(node().change.isValid() ? kPreflightObjectsProbe : kObjectsProbe);
         }
         if (word == QLatin1String("drop")) {
             m_case.artifacts.removeIf(
@@ -269,6 +275,13 @@ private:
     {
         if (m_artifact) {
             endSection();
+            if (const Artifact *earlier = m_case.artifact(m_artifact->node, m_artifact->probe);
+                std::exchange(m_hasManifests, false)) {
+                const auto purpose =
+                    node().change.isValid() ? kube::Purpose::Preflight : kube::Purpose::Diagnosis;
+                m_artifact->output =
+                    (earlier ? earlier->output : QByteArray()) + storedManifests(m_artifact->output, purpose);
+            }
             m_artifact->outputBytes = m_artifact->output.size();
             m_case.put(filtered(*m_artifact));
             m_artifact.reset();
@@ -281,9 +294,24 @@ private:
     QString m_node;
     QDateTime m_time;
     std::optional<Artifact> m_artifact;
+    bool m_hasManifests = false; ///< in its output
 };
 
 } // namespace
+
+QByteArray storedManifests(const QByteArray &yaml, kube::Purpose purpose)
+{
+    QByteArray lines;
+    const Json manifests = kube::jsonOfYaml(yaml);
+    for (const Json &each : jsonItems(manifests)) {
+        const kube::Kind *kind = kube::kindNamed(textAt(each, "kind"), purpose);
+        lines += kind ? kube::storedLine(each, *kind) : QByteArray();
+    }
+    for (const kube::Kind &kind : kube::kinds(purpose)) {
+        lines += kube::listLine(kind, {}, !manifests.empty());
+    }
+    return lines;
+}
 
 QStringList caseFiles(const QString &pattern)
 {

@@ -7,6 +7,7 @@
 
 #include "core/case.h"
 #include "core/result.h"
+#include "kube/kinds.h"
 
 #include <QString>
 #include <QStringList>
@@ -18,6 +19,9 @@ namespace gordian::test {
 QStringList caseFiles(const QString &pattern);
 /// Directory of a cause and its cases; empty if none.
 QString causeDirectory(const QString &cause);
+
+/// The lines of a store for a YAML list of manifests, which are all that the cluster has.
+QByteArray storedManifests(const QByteArray &yaml, kube::Purpose purpose);
 
 /// The error names the invalid line.
 Result<Case> readCaseFixture(const QString &path);

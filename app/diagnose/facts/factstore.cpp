@@ -6,7 +6,7 @@
 #include "core/freshness.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
-#include "kube/relations.h"
+#include "kube/risks.h"
 
 #include <algorithm>
 #include <map>
@@ -95,36 +95,49 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
     m_pods = std::make_unique<PodStates>(*this);
 }
 
-void FactStore::addObjects()
+std::pair<QString, std::shared_ptr<const kube::Store>> FactStore::newestObjects(const QString &probe) const
 {
     const Artifact *newest = nullptr;
     for (const Artifact &each : m_case.artifacts) {
-        if (each.probe == kObjectsProbe && each.answered() && !each.output.isEmpty() && record(each.node)
+        if (each.probe == probe && each.answered() && !each.output.isEmpty() && record(each.node)
             && (!newest || newest->collectedAt < each.collectedAt)) {
             newest = &each;
         }
     }
     if (!newest) {
-        return;
+        return {};
     }
-    m_objectSource = newest->node;
-    const NodeRecord &source = *record(m_objectSource);
+    const NodeRecord &source = *record(newest->node);
     const bool isLive = source.node.origin != NodeOrigin::Pasted;
-    m_objects = m_reader.objectsIn(
-        *newest,
-        &m_knowledge.distribution(source.distribution.isEmpty() ? m_commonDistribution : source.distribution),
-        isLive ? newest->collectedAt.addMSecs(clockOffset(m_objectSource)) : m_case.createdAt, isLive);
-    const kube::Ref focus = kube::Ref::fromText(source.api.value_or(ApiSource()).focus);
-    for (const kube::Relation &each :
-         kube::relationsIn(*m_objects, focus.kind == u"Namespace" ? focus.name : focus.space)) {
-        Fact &fact = m_relations.emplace_back();
-        fact.key = QLatin1String(each.key);
-        fact.subject = each.subject;
-        fact.value = each.value;
-        fact.source = {m_objectSource, kObjectsProbe, {}, each.object->line, each.object->line};
+    const Distribution &ofNode =
+        m_knowledge.distribution(source.distribution.isEmpty() ? m_commonDistribution : source.distribution);
+    const QDateTime readAt =
+        isLive ? newest->collectedAt.addMSecs(clockOffset(newest->node)) : m_case.createdAt;
+    return {newest->node, m_reader.objectsIn(*newest, &ofNode, readAt, isLive)};
+}
+
+void FactStore::addObjects()
+{
+    const auto add = [this](const QString &node, const QString &probe, const QVector<kube::Relation> &found) {
+        for (const kube::Relation &each : found) {
+            Fact &fact = m_relations.emplace_back();
+            fact.key = QLatin1String(each.key);
+            fact.subject = each.subject;
+            fact.value = each.value;
+            fact.source = {node, probe, each.object->ref.text(), each.object->line, each.object->line};
+        }
+    };
+    std::tie(m_objectSource, m_objects) = newestObjects(kObjectsProbe);
+    if (m_objects) {
+        const auto focus = kube::Ref::fromText(record(m_objectSource)->api.value_or(ApiSource()).focus);
+        add(m_objectSource, kObjectsProbe,
+            kube::relationsIn(*m_objects, focus.kind == u"Namespace" ? focus.name : focus.space));
+    }
+    if (const auto [node, objects] = newestObjects(kPreflightObjectsProbe); objects) {
+        add(node, kPreflightObjectsProbe, kube::risksIn(*objects));
     }
     for (const Fact &fact : std::as_const(m_relations)) {
-        m_facts[m_objectSource][fact.key].append(&fact);
+        m_facts[fact.source.node][fact.key].append(&fact);
     }
 }
 

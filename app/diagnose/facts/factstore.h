@@ -105,6 +105,8 @@ private:
     void addNode(const QString &node, const QVector<std::shared_ptr<const ParsedArtifact>> &ofNode);
     void setClock(const QString &node);
     void findRepresentatives();
+    /// With the node that they were read on.
+    std::pair<QString, std::shared_ptr<const kube::Store>> newestObjects(const QString &probe) const;
     void addObjects();
 
     const Case &m_case;

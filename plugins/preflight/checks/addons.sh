@@ -1,3 +1,8 @@
+[ -z "$ROOT" ] || na recorded-node
+k="$ROOT{path.admin-kubeconfig}"
+[ -r "$k" ] || na no-admin-kubeconfig
+get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s get "$@"; }
+{use:api-reachable}
 # kube-proxy reads its kubeconfig only at startup, and CoreDNS keeps its old configuration if the new one is invalid.
 addon_data() { get -n kube-system configmap "$1" --ignore-not-found -o "jsonpath={.data.$2}" || incomplete failed "$1"; }
 is_edited_since_start() { # CONFIGMAP POD-LABEL
@@ -26,7 +31,8 @@ fi
   END { if (depth) print "addon-invalid { } (Corefile)"; if (!reloads) print "addon-changed configmap/coredns" }'
 # An open watch outlives the permission for it.
 for account in kube-proxy coredns; do
-  printf '%s\n' "$objects" | grep -q "^needs kube-system .* serviceaccount/$account\$" || continue
+  users=$(get -n kube-system pods --field-selector "spec.serviceAccountName=$account" -o name) || exit
+  [ -n "$users" ] || continue
   case $account in coredns) own=namespaces ;; *) own=nodes ;; esac
   for resource in api/v1/services apis/discovery.k8s.io/v1/endpointslices api/v1/$own; do
     error=$(get --raw "/$resource?limit=1" --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) || case $error in
@@ -35,3 +41,4 @@ for account in kube-proxy coredns; do
     esac
   done
 done
+echo 'done'

@@ -1,13 +1,11 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
 commands:
-  addon-restart: {run: !file addons.sh}
   changed-files: {run: !file changed.sh}
   compare-mounts: {run: !file mounts.sh}
   pending-changes: {run: !file pending.sh}
   api-reachable:
     run: |
       is_reachable() { curl -sgk --noproxy '*' --max-time 3 -o /dev/null "https://$1/livez"; case $? in 6 | 7 | 28) false ;; esac; }
-  placement: {run: !file placement.sh}
   unsaved-state: {run: !file unsaved.sh}
   runtime-inventory: {run: !file inventory.sh}
 
@@ -21,15 +19,31 @@ probes:
     suggest: false
     run: na computed-on-the-workstation
 
+  preflight.api-objects:
+    component: host
+    writer: tenant
+    wave: 4
+    clusterWide: true
+    when: preflight.change in [upgrade, reboot] and apiserver.livez exists
+    title: 'Nodes, pods and PodDisruptionBudgets'
+    ask: kubectl get nodes,pdb,pods -A -o json
+    suggest: false
+    run: |
+      {use:api-reader}
+      {use:preflight-lists}
+    privilege: root
+    seconds: 50
+    kilobytes: 32768
+
   preflight.cluster:
     component: host
     writer: root
     wave: 4
     when: preflight.change in [upgrade, reboot]
-    title: 'Nodes, pods and PodDisruptionBudgets'
-    ask: kubectl get nodes,pdb,pods -A -o wide
+    title: 'Configuration and permissions of kube-proxy and CoreDNS'
+    ask: kubectl -n kube-system get configmap kube-proxy coredns -o yaml
     suggest: false
-    run: !file cluster.sh
+    run: !file addons.sh
     privilege: root
     seconds: 30
 
@@ -165,29 +179,29 @@ facts:
   preflight.image: {type: text, from: [preflight.prerequisites], pattern: '^image (?P<subject>\S+) (?P<value>\S+)'}
   preflight.ignores-cgroup-v1: {type: text, from: [preflight.kubelet], section: generated, pattern: '^failCgroupV1: (?P<value>false)'}
 
-  preflight.irreplaceable: {type: text, from: [preflight.cluster], pattern: '^irreplaceable (?P<value>\S+) (?P<subject>.+)'}
-  preflight.left-behind: {type: text, from: [preflight.cluster], pattern: '^left-behind (?P<value>\S+) (?P<subject>.+)'}
-  preflight.unverified: {type: text, from: [preflight.cluster], pattern: '^unverified (?P<value>\S+) (?P<subject>.+)'}
-  preflight.stale-configmap: {type: text, from: [preflight.cluster], pattern: '^stale-configmap (?P<value>\S+) (?P<subject>.+)'}
-  preflight.no-capacity: {type: text, from: [preflight.cluster], pattern: '^no-capacity (?P<value>\S+) (?P<subject>.+)'}
+  preflight.irreplaceable: {type: text, from: [preflight.api-objects]}
+  preflight.left-behind: {type: text, from: [preflight.api-objects]}
+  preflight.unverified: {type: text, from: [preflight.api-objects]}
+  preflight.stale-configmap: {type: text, from: [preflight.api-objects]}
+  preflight.no-capacity: {type: text, from: [preflight.api-objects]}
   preflight.unauthorized: {type: text, from: [preflight.cluster], pattern: '^unauthorized (?P<value>.+)'}
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
-  preflight.drained-pod: {type: text, from: [preflight.cluster], pattern: '^drained-pod (?P<value>\S+) (?P<subject>.+)'}
-  preflight.absent-tag: {type: text, from: [preflight.cluster], pattern: '^absent-tag (?P<value>\S+) (?P<subject>.+)'}
-  preflight.required-path: {type: text, from: [preflight.cluster], pattern: '^required-path (?P<value>\S+) (?P<subject>.+)'}
+  preflight.drained-pod: {type: text, from: [preflight.api-objects]}
+  preflight.absent-tag: {type: text, from: [preflight.api-objects]}
+  preflight.required-path: {type: text, from: [preflight.api-objects]}
   preflight.addon-changed: {type: text, from: [preflight.cluster], pattern: '^addon-changed (?P<value>.+)'}
   preflight.addon-invalid: {type: text, from: [preflight.cluster], pattern: '^addon-invalid (?P<value>.+)'}
   preflight.listed-node: {type: text, from: [workloads.objects], pattern: '^\S+ Node /(?P<value>\S+) ready='}
-  preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
-  preflight.local-service: {type: text, from: [preflight.cluster], pattern: '^local-service (?P<value>\S+) (?P<subject>.+)'}
-  preflight.dead-webhook: {type: text, from: [preflight.cluster], pattern: '^dead-webhook - (?P<value>.+)'}
-  preflight.failed-mount: {type: text, from: [preflight.cluster], pattern: '^failed-mount (?P<value>\S+) (?P<subject>.+)'}
-  preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
-  preflight.temporary-volume: {type: text, from: [preflight.cluster], pattern: '^temporary-volume (?P<value>\S+) (?P<subject>.+)'}
-  preflight.missing-object: {type: text, from: [preflight.cluster], pattern: '^missing-object (?P<value>\S+) (?P<subject>.+)'}
-  preflight.local-image: {type: text, from: [preflight.cluster], pattern: '^local-image (?P<value>\S+) (?P<subject>.+)'}
-  preflight.unmanaged: {type: text, from: [preflight.cluster], pattern: '^unmanaged (?P<value>\S+) (?P<subject>.+)'}
-  preflight.last-replica: {type: text, from: [preflight.cluster], pattern: '^last-replica (?P<value>\S+) (?P<subject>.+)'}
+  preflight.node: {type: text, from: [preflight.api-objects]}
+  preflight.local-service: {type: text, from: [preflight.api-objects]}
+  preflight.dead-webhook: {type: text, from: [preflight.api-objects]}
+  preflight.failed-mount: {type: text, from: [preflight.api-objects]}
+  preflight.budget: {type: text, from: [preflight.api-objects]}
+  preflight.temporary-volume: {type: text, from: [preflight.api-objects]}
+  preflight.missing-object: {type: text, from: [preflight.api-objects]}
+  preflight.local-image: {type: text, from: [preflight.api-objects]}
+  preflight.unmanaged: {type: text, from: [preflight.api-objects]}
+  preflight.last-replica: {type: text, from: [preflight.api-objects]}
 
   preflight.identity-read: {type: text, from: [preflight.identity], pattern: '^(?P<value>done)$'}
   preflight.node-name: {type: text, from: [preflight.identity], pattern: '^node-name (?P<value>.+)'}
@@ -202,7 +216,7 @@ facts:
   preflight.layer-data: {type: text, from: [preflight.services], pattern: '^layer-data (?P<value>.+)'}
   preflight.lost-configuration: {type: text, from: [preflight.services], pattern: '^lost-configuration (?P<value>.+)'}
   preflight.redis: {type: text, from: [preflight.services], pattern: '^redis (?P<value>.+)'}
-  preflight.pull-always: {type: text, from: [preflight.cluster], pattern: '^pull-always (?P<value>\S+) (?P<subject>.+)'}
+  preflight.pull-always: {type: text, from: [preflight.api-objects]}
   preflight.database: {type: text, from: [preflight.services], pattern: '^database (?P<value>.+)'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
   preflight.not-validated: {type: text, from: [preflight.services], pattern: '^not-validated (?P<value>.+)'}

@@ -3,25 +3,9 @@ k="$ROOT{path.admin-kubeconfig}"
 [ -r "$k" ] || na no-admin-kubeconfig
 get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s get "$@"; }
 # shellcheck disable=SC2016
-lines='{{ range .items }}{{ $name := print .metadata.namespace "/" .metadata.name }}
-{{- if eq .kind "Job" }}{{ if and .status.active (not .spec.podFailurePolicy) (eq (print .spec.backoffLimit) (print (or .status.failed 0))) }}{{ println "last-attempt" $name }}{{ end }}
-{{- else if eq .kind "StatefulSet" }}{{ if and (eq .spec.updateStrategy.type "OnDelete") .status.replicas (not .status.updatedReplicas) }}{{ println "pending-revision" $name }}{{ end }}
-  {{- if eq .spec.podManagementPolicy "OrderedReady" }}{{ println "+" $name }}{{ end }}
-{{- else if eq .status.phase "Running" }}{{ range .spec.volumes }}{{ if .gitRepo }}{{ println "git-volume" $name }}{{ end }}{{ end }}
-  {{- range .metadata.ownerReferences }}{{ if or (eq .kind "ReplicaSet" "StatefulSet") (eq .name "kube-proxy") }}{{ println "@" $name (urlquery .uid) }}{{ end }}{{ end }}
-{{- end }}
-{{- $status := .status }}{{ range .metadata.ownerReferences }}{{ if eq .kind "StatefulSet" }}= {{ $name }} {{ range $status.conditions }}{{ if eq .type "Ready" }}{{ urlquery .status }}{{ end }}{{ end }}{{ println }}{{ end }}{{ end }}
-{{- end }}'
-objects=$(for kind in jobs statefulsets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
-printf '%s\n' "$objects" | grep '^[a-z]'
-# With OrderedReady, a pod is created only after all its predecessors are Ready.
-printf '%s\n' "$objects" | awk '
-  $1 == "+" { ordered[$2] }
-  $1 == "=" && match($2, /-[0-9]+$/) && (set = substr($2, 1, RSTART - 1)) in ordered {
-    ordinal = substr($2, RSTART + 1) + 0
-    if ($3 == "True") { if (ordinal > last[set] + 0) last[set] = ordinal } else if (!(set in unready) || ordinal < unready[set]) unready[set] = ordinal
-  }
-  END { for (set in unready) if (unready[set] < last[set] + 0) print "waits-for-pod", set "-" unready[set] }'
+objects=$(get pods -A --field-selector status.phase=Running -o go-template='{{ range .items }}{{ $name := print .metadata.namespace "/" .metadata.name }}
+{{- range .metadata.ownerReferences }}{{ if or (eq .kind "ReplicaSet" "StatefulSet") (eq .name "kube-proxy") }}{{ println "@" $name (urlquery .uid) }}{{ end }}{{ end }}
+{{- end }}') || exit
 # A drain leaves DaemonSets alone, but kubeadm replaces the pods of kube-proxy.
 # One pod of each controller, and after the first 200 one of each namespace.
 [ "$(printf '%s\n' "$objects" | awk '$1 == "@" && !owners[$3]++ { n++ } END { print (n > 200) }')" = 0 ] || incomplete limit controllers

@@ -5,7 +5,7 @@ probes:
     wave: 4
     when: preflight.change in [upgrade]
     title: 'Replacements for drained pods'
-    ask: kubectl get jobs,statefulsets -A
+    ask: kubectl create --dry-run=server -f pod.yaml
     suggest: false
     run: !file replacements.sh
     privilege: root
@@ -14,10 +14,10 @@ probes:
 facts:
   preflight.replacements-read: {type: text, from: [preflight.replacements], pattern: '^(?P<value>done)$'}
   preflight.pod-denied: {type: text, from: [preflight.replacements], pattern: '^pod-denied (?P<value>.+)'}
-  preflight.last-attempt: {type: text, from: [preflight.replacements], pattern: '^last-attempt (?P<value>.+)'}
-  preflight.pending-revision: {type: text, from: [preflight.replacements], pattern: '^pending-revision (?P<value>.+)'}
-  preflight.waits-for-pod: {type: text, from: [preflight.replacements], pattern: '^waits-for-pod (?P<value>.+)'}
-  preflight.git-volume: {type: text, from: [preflight.replacements], pattern: '^git-volume (?P<value>.+)'}
+  preflight.last-attempt: {type: text, from: [preflight.api-objects]}
+  preflight.pending-revision: {type: text, from: [preflight.api-objects]}
+  preflight.waits-for-pod: {type: text, from: [preflight.api-objects]}
+  preflight.git-volume: {type: text, from: [preflight.api-objects]}
 
 checks:
   upgrade.replacements:
@@ -35,7 +35,7 @@ checks:
         failed: 'A StatefulSet does not replace drained pods until this pod is Ready: {preflight.waits-for-pod}'
       - if: 'preflight.git-volume exists and preflight.target newer than 1.32'
         failed: 'gitRepo volumes are disabled by default from Kubernetes 1.33: {preflight.git-volume}'
-      - if: 'preflight.replacements-read exists'
+      - if: 'preflight.replacements-read exists and preflight.node exists on any node'
         healthy: 'The tested pods can be created again'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:

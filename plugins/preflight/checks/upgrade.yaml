@@ -28,10 +28,12 @@ checks:
     outcomes:
       - if: 'check workloads.nodes-ready is failed'
         failed: 'A node is NotReady'
-      - if: 'preflight.cluster-read exists and every preflight.node same as preflight.node-name[*] of any node'
+      - if: 'preflight.node exists and every preflight.node same as preflight.node-name[*] of any node'
         healthy: 'Every node of the cluster was checked'
-      - if: 'preflight.cluster-read exists'
+      - if: 'preflight.node exists'
         unknown: 'Some nodes of the cluster were not checked'
+      - if: 'preflight.node exists on any node'
+        healthy: 'No node is NotReady'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Make sure that all nodes are Ready, and run the check on all of them.'

@@ -606,3 +606,7 @@ texts:
     ru: 'На узле {node} неверная дата: {time.now}. Сначала исправьте часы: возможно, сертификаты действительны'
   - en: 'The date is not known to be wrong'
     ru: 'Признаков неверной даты нет'
+  - en: 'Configuration and permissions of kube-proxy and CoreDNS'
+    ru: 'Конфигурация и права kube-proxy и CoreDNS'
+  - en: 'No node is NotReady'
+    ru: 'Нет узлов в состоянии NotReady'

@@ -1,11 +1,11 @@
-k="$ROOT{path.admin-kubeconfig}"; [ -r "$k" ] || k="$ROOT{path.super-admin-kubeconfig}"
-[ -r "$k" ] || na no-admin-kubeconfig
+[ -r "$ROOT{path.admin-kubeconfig}" ] || na no-admin-kubeconfig
+# Invalid cache directory, so nothing is written.
+get() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout=10s get "$@"; }
 # Copies the allowed fields of each object in one page to a line of its own, so that nothing else leaves the node. It reads the
 # JSON from one quotation mark to the next. Its input begins with a section mark, and its standard error tells how the page ends.
 # Messages, and the lists and maps in metadata, spec and status, are printed before their object, as numbered parts. Replicas share
 # most of these, which halves the work of the secret filter. A mark after a message keeps the filter from withholding the next lines.
-# shellcheck disable=SC2016
-allowed_fields='
+allowed_fields() { awk -v kind="$1" -v fields="$2" '
   # How a text without strings changes the depth of brackets, and the lowest depth within it.
   function measure(text,   i, c, sum, least) {
     for (i = 1; i <= length(text); i++) {
@@ -30,11 +30,11 @@ allowed_fields='
       inValue = 0
       if (c == "{" || c == "[") {
         if (depth == 4) { outer = out; member = lastKey }
-        if (depth == 2 || depth == 4) out = ""
+        if (depth == 2 || (depth == 4 && !isList[4])) out = ""
         parent[++depth] = path; isList[depth] = c == "["; comma[depth] = ""; isKey = c == "{"; out = out c
       } else if (c == "}" || c == "]") {
         out = out c; path = parent[depth--]; isKey = 0
-        if (depth == 4) out = outer part(member, out)
+        if (depth == 4 && !isList[4]) out = outer part(member, out)
         if (depth == 2) print "{\"kind\":\"" kind "\"," substr(out, 2)
       } else if (c == ",") {
         isKey = !isList[depth]
@@ -43,42 +43,53 @@ allowed_fields='
     }
   }
   function key(name) {
+    if (name in summary && (parent[depth] " " summary[name]) in allowed) name = summary[name]
     path = parent[depth] " " name; isKey = level = 0
-    isKept = path in allowed; inValue = !(path in nested); lastKey = name
+    if (parent[depth] in anyKey) path = parent[depth] " *"
+    isKept = path in allowed; inValue = !(path in nested || path in commands); lastKey = name
     if (isKept) { out = out comma[depth] "\"" name "\"" (inValue ? "" : ":"); comma[depth] = "," }
     if (path == " items") hasItems = 1
   }
+  # Of a command, which can hold a password, only the Services that it waits for. A name with a variable in it is unknown.
+  function services(text,   names) {
+    if (text !~ /until|while|wait/) return ""
+    text = " " substr(text, 1, 4096); gsub(/[$}]|svc\.clusterset/, "X", text)
+    while (match(text, /[^A-Za-z0-9_.-][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
+      names = names " " substr(text, RSTART + 1, RLENGTH - 1); text = substr(text, RSTART + RLENGTH)
+    }
+    return substr(names, 2)
+  }
   function string(text) {
-    if (!inValue) out = out "null"
+    if (!inValue) out = out "\"" (path in commands ? services(text) : "") "\""
     else if (path == " metadata continue") token = text
     else if (lastKey == "message") out = out part(lastKey, "\"" text "\"", mark)
     else out = out "\"" text "\""
   }
   BEGIN {
+    summary["command"] = "waitsFor"; summary["args"] = "alsoWaitsFor"
     count = split("metadata { continue } items { " fields " }", word, " ")
     for (i = 1; i <= count; i++) {
       if (word[i] == "{") nested[prefix = last]
       else if (word[i] == "}") sub(/ [^ ]*$/, "", prefix)
       else allowed[last = prefix " " word[i]]
+      if (word[i] == "*") anyKey[prefix]
+      if (word[i] ~ /aitsFor$/) commands[last]
     }
     getline mark; mark = mark "\n"; RS = "\""
     while ((getline text) > 0) {
       if (!(text in change)) measure(text)
       if (inValue && level + lowest[text] > 0) { level += change[text]; if (isKept) out = out text } else punctuation(text)
       if ((getline text) <= 0) break
-      while (index(text, "\\") && match(text, /\\+$/) && RLENGTH % 2 && (getline more) > 0) text = text "\"" more
+      while (index(text, "\\") && match(text, /\\+$/) && RLENGTH % 2 && (getline more) > 0)
+        text = isKey || (isKept && (inValue || path in commands)) ? text "\"" more : more
       if (isKey) key(text); else if (isKept) string(text)
     }
     if (hasItems && !depth) print (token == "" ? "end" : "next " token) > "/dev/stderr"
   }'
-page() {
-  section
-  # Invalid cache directory, so nothing is written.
-  kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=10s get --raw "$1"
 }
 list() {
   token='' complete=false
-  while ending=$(page "$2&continue=$token" | awk -v kind="$1" -v fields="$3" "$allowed_fields" 2>&1 >&9); do
+  while ending=$({ section; get --raw "$2&continue=$token"; } | allowed_fields "$1" "$3" 2>&1 >&9); do
     token=${ending#next }
     case $token in end) complete=true ;; *[!A-Za-z0-9_-]*) ;; ?*) continue ;; esac
     break
@@ -87,4 +98,11 @@ list() {
   # If not even the nodes can be listed, the other requests would only time out too.
   $complete || incomplete failed "$1" || [ "$1" != Node ] || exit 1
 }
-{use:api-lists}
+# The server formats this table, so it sends no data.
+names() {
+  complete=true
+  table=$(get "$2" -A --no-headers) || complete=false
+  printf '%s\n' "$table" | awk -v kind="$1" 'NF { printf "{\"kind\":\"%s\",\"metadata\":{\"name\":\"%s\",\"namespace\":\"%s\"}}\n", kind, $2, $1 }'
+  echo "{\"kind\":\"$1List\",\"complete\":$complete}"
+  $complete || incomplete failed "$1" || true
+}

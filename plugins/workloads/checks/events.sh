@@ -7,7 +7,11 @@ all=$(kubectl --kubeconfig "$ROOT{path.admin-kubeconfig}" --cache-dir=/dev/null 
 [ -n "$all" ] || exit 0
 # Unlike a log, this list has many writers, and a noisy application must not displace the events of the nodes and the cluster's own
 # pods. workloads.api-objects has all the others.
-printf '%s\n' "$all" | awk -v spaces=' default {use:system-namespaces} ' '
-  { line[NR] = $0; own[NR] = index(spaces, " " substr($2, 1, index($2, "/") - 1) " ") > 0; left[own[NR]]++ }
-  END { for (i = 1; i <= NR; i++) if (left[own[i]]-- <= (own[i] ? 300 : 100)) print line[i] }' |
+spaces=' default {use:system-namespaces} '
+# shellcheck disable=SC2016
+own='index(spaces, " " substr($2, 1, index($2, "/") - 1) " ") > 0'
+[ "$(printf '%s\n' "$all" | awk -v spaces="$spaces" "$own { n++ } END { print (n > 400) }")" = 0 ] || incomplete limit events
+printf '%s\n' "$all" | awk -v spaces="$spaces" '
+  { line[NR] = $0; own[NR] = '"$own"'; left[own[NR]]++ }
+  END { for (i = 1; i <= NR; i++) if (left[own[i]]-- <= (own[i] ? 400 : 100)) print line[i] }' |
   sed -e 's/^"//' -e 's/"$//' -e 's/\\\(["\\]\)/\1/g'

@@ -1,3 +1,6 @@
+commands:
+  api-reader: {run: !file api-objects.sh}
+
 probes:
   workloads.objects:
     component: workloads
@@ -21,7 +24,9 @@ probes:
     title: API objects
     ask: kubectl get nodes,pods,events,services,pvc,pv,storageclasses,deployments,statefulsets -A -o json
     suggest: false
-    run: !file api-objects.sh
+    run: |
+      {use:api-reader}
+      {use:api-lists}
     anyOf: [kubectl]
     privilege: root
     seconds: 50

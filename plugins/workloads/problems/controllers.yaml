@@ -182,6 +182,24 @@ errors:
         risk: The failure returns.
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
+  absent-selector:
+    problem: selector-missing
+    title: '{object} has no selector and no endpoints; {related} has {expected}'
+    steps:
+      - text: Set the selector to the labels of those pods.
+        command: 'kubectl -n {match.namespace} set selector {match.target} {match.expected}'
+        risk: The Service sends its traffic to those pods.
+    sources: ['https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors']
+
+  stale-endpoint:
+    problem: endpoints-stale
+    title: '{object} sends {related} to {actual}, which no pod has'
+    steps:
+      - text: Correct the address, or delete the slice and give the Service a selector.
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The Service sends its traffic to those pods.
+    sources: ['https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors']
+
   wrong-target-port:
     problem: target-port-mismatch
     title: 'The targetPort {actual} of {object} is not a port of {related}'

@@ -17,6 +17,8 @@
 #include "inventory/inventory.h"
 #include "kube/analysis.h"
 #include "kube/extractor.h"
+#include "kube/kinds.h"
+#include "kube/risks.h"
 #include "match/logrecord.h"
 #include "pluginhost/pluginhost.h"
 #include "sdk/lines.h"
@@ -278,13 +280,21 @@ FuzzTarget apiObjects()
         extractor.add(text);
         extractor.finish();
         kube::analyze(kube::Store(extractor.objects()));
-        kube::analyze(kube::Store(text)); // as in a saved case
+        const kube::Store saved(text);
+        kube::analyze(saved);
+        kube::relationsIn(saved, {});
+        kube::linesFromNode(text, kube::Purpose::Diagnosis);
+        kube::Risks risks;
+        kube::addRestartRisks(saved, risks);
+        kube::addDrainRisks(saved, risks);
     };
     QVector<QByteArray> seeds;
     for (const char *name : {"lab.jsonl", "nodes.yaml", "pods.yaml"}) {
         QFile file(inSources("tests/data/objects/") + QLatin1String(name));
         seeds.append(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray());
     }
+    seeds.append("{\"part\":1,\"labels\":{\"a\":\"b\"}}\n{\"kind\":\"Pod\",\"metadata\":{\"name\":\"a\","
+                 "\"labels\":{\"part\":1}}}\n");
     return {"api-objects", analyze, seeds, 40};
 }
 

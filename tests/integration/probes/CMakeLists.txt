@@ -5,4 +5,7 @@ gordian_add_test(integration tst_probeoutputs
 gordian_add_test(integration tst_omissions
     SOURCES tst_omissions.cpp ../../support/fakenode.cpp
     LINK gordian_test_script_run gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
+gordian_add_test(integration tst_objectlists
+    SOURCES tst_objectlists.cpp ../../support/fakenode.cpp
+    LINK gordian_test_script_run gordian_kube gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_pathmtu LINK gordian_pluginhost gordian_plugins)

@@ -21,19 +21,14 @@ namespace {
 
 const QByteArray kKubeconfig = "\n=== file /etc/kubernetes/admin.conf\nkind: Config\n";
 
-/// A kubectl whose list of `longList` has a second page. The objects are given as the templates format them.
-QByteArray kubectlWith(const QByteArray &longList, const QByteArray &related, const QByteArray &trees = {})
+/// A kubectl whose list of `longList` has a second page.
+QByteArray kubectlWith(const QByteArray &longList)
 {
+    const QByteArray items =
+        "\"items\":[{\"uid\":1,\"name\":\"kube-system\",\"labels\":{\"continue\":\"x\"}}]}' ;;\n";
     return "case $* in\n*--raw*/" + longList
-        + "\\?limit=500)\n"
-          "  echo "
-          "'{\"kind\":\"List\",\"metadata\":{\"resourceVersion\":\"9\",\"continue\":\"eyJ2Ijoi\","
-          "\"remainingItemCount\":5},\"items\":[{\"uid\":1}]}' ;;\n"
-          "*' get '*) echo "
-          "'{\"kind\":\"List\",\"metadata\":{\"resourceVersion\":\"9\"},\"items\":[{\"uid\":1,\"labels\":{"
-          "\"continue\":\"x\"}}]}' ;;\n"
-          "*'define \"tree\"'*) cat >/dev/null; echo '"
-        + trees + "' ;;\n*) cat >/dev/null; echo '" + related + "' ;;\nesac";
+        + "\\?limit=500) echo '{\"metadata\":{\"continue\":\"eyJ2Ijoi\"}," + items
+        + "*' get '*) echo '{\"metadata\":{}," + items + "*) cat >/dev/null ;;\nesac";
 }
 
 QString omissionsOf(const Artifact &artifact)
@@ -56,9 +51,7 @@ private slots:
     void areDeclaredFromAnywhere();
     void aListWithASecondPageIsCut_data();
     void aListWithASecondPageIsCut();
-    void nothingIsMissingFromACutList();
-    void tablesAreCutAtTheirLimit_data();
-    void tablesAreCutAtTheirLimit();
+    void onlyTheClustersOwnEventsAreMissed();
     void aForbiddenListIsDeclared_data();
     void aForbiddenListIsDeclared();
     void anUnansweredWebhookHasUnknownEndpoints();
@@ -104,7 +97,7 @@ void TestOmissions::aListWithASecondPageIsCut_data()
 {
     QTest::addColumn<QString>("probe");
     QTest::addColumn<QString>("omissions");
-    for (const char *list : {"pods", "nodes", "deployments", "jobs", "certificatesigningrequests"}) {
+    for (const char *list : {"pods", "nodes", "deployments", "daemonsets", "certificatesigningrequests"}) {
         QTest::newRow(list) << "workloads.objects" << u"limit "_s + QLatin1String(list);
     }
     QTest::newRow("namespaces") << "workloads.duties"
@@ -116,51 +109,23 @@ void TestOmissions::aListWithASecondPageIsCut_data()
 void TestOmissions::aListWithASecondPageIsCut()
 {
     QFETCH(QString, probe);
-    const Artifact artifact = answerWith(kubectlWith(QTest::currentDataTag(), {}), probe);
+    const Artifact artifact = answerWith(kubectlWith(QTest::currentDataTag()), probe);
     QCOMPARE(artifact.state, ArtifactState::Collected);
     QTEST(omissionsOf(artifact), "omissions");
     QVERIFY2(!artifact.output.contains("@cut"), artifact.output.constData());
 }
 
-void TestOmissions::nothingIsMissingFromACutList()
+/// Those of applications are in the store.
+void TestOmissions::onlyTheClustersOwnEventsAreMissed()
 {
-    const QByteArray related = "@Pod shop web-1 - app=web, w1 RunningTrue\n"
-                               "@Service shop web 2026-01-01T00:00:00Z app=wbe, 10.96.0.5 , 80/TCP\n"
-                               "2026-01-01T00:00:00Z Pod shop/db unplaced \"unbound\"";
-    const QByteArray trees =
-        "@ Pod shop db\n>\"nodeSelector\"\n>\"disk\"\n=\"ssd\"\n<\n<\n"
-        ">\"volumes\"\n>\"0\"\n>\"persistentVolumeClaim\"\n>\"claimName\"\n=\"data\"\n<\n<\n<\n<\n"
-        "@ PersistentVolumeClaim shop data\n>\"storageClassName\"\n=\"manual\"\n<\nis phase Pending";
-    const auto says = [&](const char *longList, const char *text) {
-        return answerWith(kubectlWith(longList, related, trees), u"workloads.objects"_s)
-            .output.contains(text);
+    const auto answerTo = [&](const QByteArray &own) {
+        return answerWith("seq -f '%g kube-system/a' " + own + "; seq -f '%g shop/a' 900",
+                          u"workloads.events"_s);
     };
-    for (const auto &[list, absence] : {std::pair("persistentvolumes", "classless="),
-                                        {"storageclasses", "classless="},
-                                        {"nodes", "label=disk=ssd"},
-                                        {"pods", "matches no pod"}}) {
-        QVERIFY2(says("none", absence), absence);
-        QVERIFY2(!says(list, absence), list);
-    }
-    QVERIFY(says("pods", "shop/db unplaced"));
-}
-
-void TestOmissions::tablesAreCutAtTheirLimit_data()
-{
-    QTest::addColumn<QString>("probe");
-    QTest::addColumn<int>("lines");
-    QTest::addColumn<QString>("omissions");
-    QTest::newRow("a heading and 500 pods") << "workloads.pods" << 501 << "";
-    QTest::newRow("a heading and 501 pods") << "workloads.pods" << 502 << "limit pods";
-    QTest::newRow("400 events") << "workloads.events" << 400 << "";
-    QTest::newRow("401 events") << "workloads.events" << 401 << "limit events";
-}
-
-void TestOmissions::tablesAreCutAtTheirLimit()
-{
-    QFETCH(QString, probe);
-    QFETCH(int, lines);
-    QTEST(omissionsOf(answerWith("seq " + QByteArray::number(lines), probe)), "omissions");
+    const Artifact whole = answerTo("400");
+    QCOMPARE(omissionsOf(whole), QString());
+    QCOMPARE(whole.output.count("kube-system"), 400);
+    QCOMPARE(omissionsOf(answerTo("401")), u"limit events"_s);
 }
 
 void TestOmissions::aForbiddenListIsDeclared_data()
@@ -169,7 +134,8 @@ void TestOmissions::aForbiddenListIsDeclared_data()
     const auto row = [](const char *probe, const char *resource) {
         QTest::addRow("%s %s", probe, resource) << QByteArray(resource);
     };
-    row("workloads.objects", "jobs");
+    row("workloads.objects", "daemonsets");
+    row("workloads.objects", "namespaces");
     row("workloads.duties", "leases");
     row("workloads.pods", "pods");
     row("workloads.events", "events");
@@ -187,8 +153,10 @@ void TestOmissions::aForbiddenListIsDeclared()
     QFETCH(QByteArray, resource);
     const QString probe = QString::fromLatin1(QTest::currentDataTag()).section(u' ', 0, 0);
     QCOMPARE(omissionsOf(answerWith("true", probe)), QString());
-    const Artifact artifact = answerWith(
-        "case $* in *" + resource + "*) echo 'Error from server (Forbidden)' >&2; exit 1 ;; esac", probe);
+    const Artifact artifact = answerWith("case $* in *" + resource
+                                             + "*) echo 'Error from server (Forbidden)' >&2; exit 1 "
+                                               ";;\n*v1/namespaces) echo '\"name\":\"kube-system\"' ;; esac",
+                                         probe);
     QVERIFY(omissionsOf(artifact).startsWith(u"failed "));
 }
 

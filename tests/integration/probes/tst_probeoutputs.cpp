@@ -36,12 +36,7 @@ private slots:
     void crictlKeepsAnAppliedPodSpecOnTheNode();
     void crictlReportsTheMembersOfADegradedEtcd();
     void firewalldOpensThePortsOfIncludedServices();
-    void findsStaleEndpointSliceAddresses();
     void unreadableEtcdDataIsNotAbsent();
-    void findsDuplicatePodAddresses();
-    void findsServicesWithoutReadyPods();
-    void findsServicesThatLostTheirSelector();
-    void findsServicesOfARemovedProxy();
     void findsOtherPodsBehindTheDnsService();
     void findsCorefileBlocksThatHideClusterNames_data();
     void findsCorefileBlocksThatHideClusterNames();
@@ -241,20 +236,6 @@ void TestProbeOutputs::firewalldOpensThePortsOfIncludedServices()
              "zone-port 2379 open public\nzone-port 2380 open public\n");
 }
 
-void TestProbeOutputs::findsStaleEndpointSliceAddresses()
-{
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
-                      "@podCIDR 10.244.2.0/23\n@podCIDR fd00::/64\n@podIP 10.244.2.5\n"
-                      "@Service shop db 2026-01-01T00:00:00Z , 10.96.0.5 , 5432/TCP\n"
-                      "@EndpointSlice shop manual 2026-01-02T00:00:00Z db "
-                      "10.244.2.1 10.244.2.5 10.244.3.9 10.244.4.9 192.0.2.7\n"
-                      "@EndpointSlice shop orphan 2026-01-02T00:00:00Z deleted 10.244.2.9\n"));
-    QCOMPARE(answer(node, "workloads.objects"),
-             "\"uid\"\n2026-01-02T00:00:00Z Service shop/db 10.96.0.5 unusable EndpointSlice manual lists "
-             "addresses of no pod: 10.244.3.9\n");
-}
-
 void TestProbeOutputs::unreadableEtcdDataIsNotAbsent()
 {
     test::FakeNode node;
@@ -272,68 +253,6 @@ void TestProbeOutputs::unreadableEtcdDataIsNotAbsent()
     const QByteArray output = answer(node, "etcd.manifest", setup);
     QVERIFY(QFile::setPermissions(data, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
     QVERIFY2(output.contains("absent /etc/etcd.env") && !output.contains("/member"), output.constData());
-}
-
-void TestProbeOutputs::findsDuplicatePodAddresses()
-{
-    const auto pod = [](const char *name, const char *state, const char *address) {
-        return QByteArray("@Pod shop ") + name + " 2026-01-01T00:00:00Z , w1 " + state + "\n@podIP " + address
-            + '\n';
-    };
-    test::FakeNode node;
-    QVERIFY(node.make(
-        "\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
-        + pod("a", "RunningTrue", "10.244.1.2 false") + pod("stale", "RunningFalse", "10.244.1.2 false")
-        + pod("b", "RunningTrue", "10.244.1.2 false") + pod("host-1", "RunningTrue", "192.0.2.1 true")
-        + pod("host-2", "RunningTrue", "192.0.2.1 true")));
-    QCOMPARE(answer(node, "workloads.objects").split('\n').mid(1, 2),
-             QByteArrayList({"- DuplicateIP w1 10.244.1.2 (shop/a, shop/b)", ""}));
-}
-
-void TestProbeOutputs::findsServicesWithoutReadyPods()
-{
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
-                      "@Pod shop cart-1 - app=cart, w1 RunningFalse\n"
-                      "@Pod shop web-1 - app=web, w1 RunningFalse\n"
-                      "@Pod shop web-2 - app=web, w1 RunningTrue\n"
-                      "@Pod shop job-1 - app=job, w1 SucceededFalse\n"
-                      "@Service shop cart - app=cart, 10.96.0.5 , 80/TCP\n"
-                      "@Service shop web - app=web, 10.96.0.6 , 80/TCP\n"
-                      "@Service shop job - app=job, 10.96.0.7 , 80/TCP\n"));
-    const QByteArray output = answer(node, "workloads.objects");
-    QVERIFY2(output.contains("- NoEndpoints shop/cart\n"), output.constData());
-    QVERIFY2(!output.contains("NoEndpoints shop/web") && !output.contains("NoEndpoints shop/job"),
-             output.constData());
-}
-
-void TestProbeOutputs::findsServicesThatLostTheirSelector()
-{
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
-                      "@Pod shop cart-1 - app=cart, w1 RunningTrue\n"
-                      "@Pod shop db-1 - app=db, w1 RunningTrue\n"
-                      "@Service shop cart - , 10.96.0.5 , 80/TCP\n"
-                      "@Service shop db - , 10.96.0.6 , 80/TCP\n"
-                      "@Service shop external - , 10.96.0.7 , 80/TCP\n"
-                      "@EndpointSlice shop manual - db 192.0.2.9\n"));
-    const QByteArray output = answer(node, "workloads.objects");
-    QVERIFY2(output.contains("shop/cart 10.96.0.5 unusable no selector"), output.constData());
-    QCOMPARE(output.count("no selector"), 1);
-}
-
-void TestProbeOutputs::findsServicesOfARemovedProxy()
-{
-    test::FakeNode node;
-    QVERIFY(node.make(
-        "\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
-        "@Pod kube-system kube-router-x - , w1 RunningTrue\n"
-        "@Service shop a - app=a, 10.96.0.5 ,service.kubernetes.io/service-proxy-name=kpng, 80/TCP\n"
-        "@Service shop b - app=b, 10.96.0.6 ,service.kubernetes.io/service-proxy-name=kube-router, 80/TCP\n"
-        "@Service shop c - app=c, 10.96.0.7 , 80/TCP\n"));
-    const QByteArray output = answer(node, "workloads.objects");
-    QVERIFY2(output.contains("- NoProxy shop/a\n"), output.constData());
-    QCOMPARE(output.count("NoProxy"), 1);
 }
 
 void TestProbeOutputs::findsOtherPodsBehindTheDnsService()
