@@ -38,8 +38,8 @@ const DependencyMap &appDependencies()
         {QStringLiteral("sdk"), moduleSet("core")},
         {QStringLiteral("guard"), moduleSet("core")},
         {QStringLiteral("transport"), moduleSet("core")},
-        {QStringLiteral("collect"), moduleSet("core guard transport")},
-        {QStringLiteral("knowledge"), moduleSet("core sdk guard")},
+        {QStringLiteral("collect"), moduleSet("core guard kube transport")},
+        {QStringLiteral("knowledge"), moduleSet("core sdk guard kube")},
         {QStringLiteral("match"), moduleSet("core knowledge")},
         {QStringLiteral("kube"), moduleSet("core guard")},
         {QStringLiteral("netfilter"), moduleSet("")},
@@ -50,7 +50,7 @@ const DependencyMap &appDependencies()
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard kube")},
         {QStringLiteral("drawing"), moduleSet("core")},
-        {QStringLiteral("report"), moduleSet("core knowledge drawing casefile network overview")},
+        {QStringLiteral("report"), moduleSet("core knowledge kube drawing casefile network overview")},
         {QStringLiteral("anonymize"), moduleSet("core report")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
         {QStringLiteral("demo"), moduleSet("core transport casefile")},
@@ -72,7 +72,7 @@ QSet<QString> screensOf(const QString &screen)
 {
     return screen == QLatin1String("shell")
         ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline overview "
-                    "network assistant")
+                    "network assistant workloads")
         : screen == QLatin1String("overview") ? moduleSet("shared graph")
         : screen == QLatin1String("logs")     ? moduleSet("shared evidence")
         : screen == QLatin1String("findings") ? moduleSet("shared graph evidence")
