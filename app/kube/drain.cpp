@@ -58,7 +58,7 @@ private:
     const Store &m_store;
     Risks &m_risks;
     const Objects m_nodes;
-    const QVector<Webhook> m_webhooks;
+    const QVector<StrictWebhook> m_webhooks;
     QHash<QString, Resources> m_used; ///< by node
     QHash<const Object *, Objects> m_budgets; ///< by pod
     QHash<const Object *, QSet<QString>> m_avoidedNodes; ///< by pod
@@ -273,7 +273,7 @@ void addServices(const Store &store, Risks &risks)
             risks.add("preflight.local-service", node, service->ref.path(), *service);
         }
     }
-    for (const Webhook &each : strictWebhooks(store)) {
+    for (const StrictWebhook &each : strictWebhooks(store)) {
         const Object *service = store.find(each.service);
         const bool isExternal = service && !textOf(service->json(), "spec.externalName").isEmpty();
         if (each.backends.isEmpty() && !isExternal

@@ -112,7 +112,7 @@ bool lacksScheduler(const Store &store, const QString &name)
 }
 
 /// A webhook that must admit its own pods cannot return once the drain has stopped all of them.
-bool blocksItself(const Store &store, const Webhook &webhook, const Object &pod)
+bool blocksItself(const Store &store, const StrictWebhook &webhook, const Object &pod)
 {
     const auto isDrained = [&](const QString &name) {
         const Object *backend = store.find({u"Pod"_s, pod.ref.space, name});
@@ -144,7 +144,7 @@ QStringList addedLabels(const Store &store, const Object &pod, const Json &field
 
 } // namespace
 
-bool Webhook::guards(const QString &resource) const
+bool StrictWebhook::guards(const QString &resource) const
 {
     return std::ranges::any_of(itemsAt(*spec, "rules"), [&](const Json &rule) {
         const QStringList operations = textsAt(rule, "operations");
@@ -153,9 +153,9 @@ bool Webhook::guards(const QString &resource) const
     });
 }
 
-QVector<Webhook> strictWebhooks(const Store &store)
+QVector<StrictWebhook> strictWebhooks(const Store &store)
 {
-    QVector<Webhook> found;
+    QVector<StrictWebhook> found;
     for (const Object *each :
          store.all(u"ValidatingWebhookConfiguration"_s) + store.all(u"MutatingWebhookConfiguration"_s)) {
         for (const Json &spec : itemsAt(each->json(), "webhooks")) {
@@ -172,10 +172,11 @@ QVector<Webhook> strictWebhooks(const Store &store)
     return found;
 }
 
-QStringList replacementObstacles(const Store &store, const Object &pod, const QVector<Webhook> &webhooks)
+QStringList replacementObstacles(const Store &store, const Object &pod,
+                                 const QVector<StrictWebhook> &webhooks)
 {
     QStringList found = volumeObstacles(store, pod) << exceededQuota(store, pod.ref.space);
-    for (const Webhook &each : webhooks) {
+    for (const StrictWebhook &each : webhooks) {
         found << (blocksItself(store, each, pod) ? QString(u"webhook "_s + textAt(*each.spec, "name"))
                                                  : QString());
     }

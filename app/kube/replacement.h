@@ -26,7 +26,7 @@ inline bool isReplica(const Object &pod)
 bool isPinned(const Object &pod);
 
 /// An admission webhook that rejects a request if its Service does not answer.
-struct Webhook {
+struct StrictWebhook {
     const Object *configuration = nullptr;
     const nlohmann::json *spec = nullptr;
     Ref service;
@@ -34,10 +34,11 @@ struct Webhook {
 
     bool guards(const QString &resource) const; ///< its creation
 };
-QVector<Webhook> strictWebhooks(const Store &store);
+QVector<StrictWebhook> strictWebhooks(const Store &store);
 
 /// Why it would not be created, or not scheduled on any node.
-QStringList replacementObstacles(const Store &store, const Object &pod, const QVector<Webhook> &webhooks);
+QStringList replacementObstacles(const Store &store, const Object &pod,
+                                 const QVector<StrictWebhook> &webhooks);
 /// What it would lack wherever it runs.
 QStringList manualEdits(const Store &store, const Object &pod);
 /// What it would leave on its node, if it moves.

@@ -16,6 +16,7 @@
 #include "support/sourcetree.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QProcess>
 #include <QRegularExpression>
 #include <QTemporaryDir>
@@ -153,10 +154,11 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
                          QVector<Fix> *offers) const
 {
     const bool isDerived = cause.startsWith(QLatin1String("derived."));
-    const QDir directory(isDerived ? inSources("tests/data/derived") : causeDirectory(cause));
+    const QString directory = isDerived ? inSources("tests/data/derived") : causeDirectory(cause);
     const QString names = isDerived ? cause.section(QLatin1Char('.'), 1) + QLatin1String("*.case") : form;
-    for (const QString &file : directory.entryList({names}, QDir::Files, QDir::Name)) {
-        const auto fixture = readCaseFixture(directory.filePath(file));
+    for (QDirIterator files(directory, {names}, QDir::Files, QDirIterator::Subdirectories);
+         files.hasNext();) {
+        const auto fixture = readCaseFixture(files.next());
         QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
         const Diagnosis diagnosis = m_diagnostician->diagnose(*fixture);
         for (const CauseVerdict &verdict : diagnosis.causes) {

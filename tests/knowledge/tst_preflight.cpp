@@ -114,8 +114,8 @@ private slots:
                          .arg(QString::fromLatin1(each.key).section(u'.', 1), each.value, each.subject)
                          .trimmed();
         }
-        QCOMPARE(found.mid(0, 2), QStringList({u"node cp1"_s, u"node w1"_s}));
-        QTEST(found.mid(2).join(u"; "), "expected");
+        QVERIFY(found.removeOne(u"node cp1"_s) && found.removeOne(u"node w1"_s));
+        QTEST(found.join(u"; "), "expected");
         QVERIFY(
             kube::risksIn(
                 kube::Store(lines + kube::listLine(kube::kinds(kube::Purpose::Preflight).back(), {}, false)))

@@ -275,8 +275,9 @@ void TestWorkloads::aMessageFillsNoFix()
 
 void TestWorkloads::aRepairOfTheSameNodeLeads()
 {
-    const Diagnosis found =
-        diagnose(test::readCaseFixture(inSources("tests/data/objects/lost-node.case")).value());
+    const Diagnosis found = diagnose(
+        test::readCaseFixture(inSources("tests/data/derived/objects/workloads.held-by-lost-node.case"))
+            .value());
     QCOMPARE(mapped(found.causes, &CauseVerdict::id).mid(0, 2),
              QStringList({u"derived.workloads.held-by-lost-node"_s, u"node-down"_s}));
     QCOMPARE(found.causes.first().fixes.value(0).id, u"mark-node-out-of-service"_s);

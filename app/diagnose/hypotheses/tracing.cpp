@@ -276,13 +276,16 @@ bool Tracer::isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
     return isExitError && setting && setting->isOwn;
 }
 
+bool isCertain(const std::optional<ErrorMatch> &dependency)
+{
+    return dependency && !dependency->errorPattern->suspected;
+}
+
 /// The first step that applies decides. Their order is the table in "The verdict" (architecture.md).
 std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
 {
     const auto dependency = m_dependencies.unmetBy(symptom);
-    if (const auto line = dependency && !dependency->errorPattern->suspected
-            ? dependency
-            : m_dependencies.blockingEndpoint(symptom)) {
+    if (const auto line = isCertain(dependency) ? dependency : m_dependencies.blockingEndpoint(symptom)) {
         return fromDependency(symptom, *line);
     }
     // The analysis of the API objects has said all that its message does.

@@ -120,7 +120,7 @@ QString headlineOf(const WorkloadCoverage &covered, qsizetype failing, const Cas
 ObjectRow podRow(const kube::Object &pod)
 {
     const Json json = pod.parsed();
-    QStringList words{pod.ref.name, pod.nodeName, kube::selectorText(pod.labels)};
+    QStringList words{pod.ref.path(), pod.nodeName, kube::selectorText(pod.labels)};
     for (const Json &container : kube::listOf(json, "spec.containers")) {
         words += textAt(container, "image");
     }

@@ -49,7 +49,7 @@ fixes:
     verify: *rolled-out
 
   resume-workload:
-    causes: [derived.workloads.stopped-provisioner, derived.workloads.backend-scaled-to-zero, derived.workloads.paused-rollout]
+    causes: [derived.workloads.stopped-provisioner, derived.workloads.paused-rollout]
     title: Set {match.path} of {match.object} to {match.replacement}
     effect: Its controller creates the pods of the current template.
     risk: low
