@@ -1,5 +1,5 @@
-# Dependencies of a failing pod, from checks/references.sh. A line is a fault only if `error` matches a symptom of the same
-# workload.
+# Dependencies of a failing pod, in cases saved by 0.26 and earlier; newer ones have the objects, which problems/ explains.
+# A line is a fault only if `error` matches a symptom of the same workload.
 errors:
   label-missing:
     order: 26

@@ -73,8 +73,10 @@ void TestWorkloadsPage::aFilterLeadsToTheCauseAndItsObject()
     yaml->window()->close();
 
     click(harness, "workloadsPods");
-    const auto *pods = harness.window->findChild<ObjectTable *>();
-    QVERIFY(pods->isVisible());
+    auto tables = harness.window->findChildren<ObjectTable *>();
+    tables.removeIf([](const ObjectTable *each) { return !each->isVisible(); });
+    QCOMPARE(tables.size(), 1);
+    const ObjectTable *pods = tables.first();
     const int failing = pods->model()->rowCount();
     filter->setText(u"no such pod"_s);
     QVERIFY(failing > 0 && !pods->isVisible());
