@@ -118,7 +118,7 @@ QString unmetConstraint(const Store &store, const Object &pod, const Object &nod
         return u"nodeSelector"_s + unmetKey(wanted);
     }
     QVector<std::pair<QString, const Json *>> affinities{{u"nodeAffinity"_s, &at(pod.json(), kNodeAffinity)}};
-    for (const Json &each : listOf(pod.json(), "spec.volumes")) { // an ephemeral volume is created anew
+    for (const Json &each : listOf(pod.json(), "spec.volumes")) { // an ephemeral volume is created again
         const Ref claim{u"PersistentVolumeClaim"_s, pod.ref.space,
                         textOf(each, "persistentVolumeClaim.claimName")};
         if (const Object *volume = claim.isNull() ? nullptr : volumeOf(store, claim)) {

@@ -93,7 +93,7 @@ private slots:
     void relations_data();
     void relations();
     void aMessageFillsNoFix();
-    void aRepairOfTheSameNodeLeads();
+    void aFixOfTheSameNodeLeads();
 
 private:
     Diagnosis diagnose(const Case &investigated) const
@@ -273,7 +273,7 @@ void TestWorkloads::aMessageFillsNoFix()
              qPrintable(offered.join(u' ')));
 }
 
-void TestWorkloads::aRepairOfTheSameNodeLeads()
+void TestWorkloads::aFixOfTheSameNodeLeads()
 {
     const Diagnosis found = diagnose(
         test::readCaseFixture(inSources("tests/data/derived/objects/workloads.held-by-lost-node.case"))

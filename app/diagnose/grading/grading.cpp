@@ -44,8 +44,8 @@ bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
         && (isShared ? isSame || one.fault.related == object.name : isSame && one.node == other.node);
 }
 
-/// Whether `later` names a field of the object that `first` only names, and unlike it can be repaired.
-bool repairsSameObject(const CauseVerdict &first, const CauseVerdict &later)
+/// Whether `later` names a field of the object that `first` only names, and unlike it has a fix.
+bool fixesSameObject(const CauseVerdict &first, const CauseVerdict &later)
 {
     return first.fixes.isEmpty() && first.recovery.isEmpty() && !later.fixes.isEmpty()
         && later.fault.object.kind == ObjectKind::ApiField && later.confidence == Confidence::Confirmed
@@ -433,11 +433,11 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
         }
     }
     QVector<CauseVerdict> &causes = m_diagnosis.causes;
-    if (const int repair = indexWhere(
-            causes, [&](const CauseVerdict &each) { return repairsSameObject(causes.first(), each); });
-        repair > 0) {
-        causes.move(repair, 0);
-        m_selected.move(repair, 0);
+    if (const int fixable = indexWhere(
+            causes, [&](const CauseVerdict &each) { return fixesSameObject(causes.first(), each); });
+        fixable > 0) {
+        causes.move(fixable, 0);
+        m_selected.move(fixable, 0);
         std::swap(causes[0].outrankedBy, causes[1].outrankedBy);
         causes[1].outrankedBy = Precedence::Order;
     }

@@ -1,11 +1,13 @@
 [ -r "$ROOT{path.admin-kubeconfig}" ] || na no-admin-kubeconfig
 # Invalid cache directory, so nothing is written.
 get() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout=10s get "$@"; }
-# Copies the allowed fields of each object in one page to a line of its own, so that nothing else leaves the node. It reads the
-# JSON from one quotation mark to the next. Its input begins with a section mark, and its standard error tells how the page ends.
-# Messages, and the lists and maps in metadata, spec and status, are printed before their object, as numbered parts. Replicas share
-# most of these, which halves the work of the secret filter. A mark after a message keeps the filter from withholding the next lines.
-allowed_fields() { awk -v kind="$1" -v fields="$2" '
+# Copies the allowed fields of each object in one page to a line of its own, so that nothing else leaves the node. It
+# reads the JSON from one quotation mark to the next. Its input begins with a section mark, and its standard error tells
+# how the page ends. Messages, and the lists and maps in metadata, spec and status, are printed before their object, as
+# numbered parts. Replicas share most of these, which halves the work of the secret filter. A mark after a message keeps
+# the filter from withholding the next lines.
+allowed_fields() {
+  awk -v kind="$1" -v fields="$2" '
   # How a text without strings changes the depth of brackets, and the lowest depth within it.
   function measure(text,   i, c, sum, least) {
     for (i = 1; i <= length(text); i++) {
@@ -50,7 +52,7 @@ allowed_fields() { awk -v kind="$1" -v fields="$2" '
     if (isKept) { out = out comma[depth] "\"" name "\"" (inValue ? "" : ":"); comma[depth] = "," }
     if (path == " items") hasItems = 1
   }
-  # Of a command, which can hold a password, only the Services that it waits for. A name with a variable in it is unknown.
+  # Of a command, which can hold a password, only the Services that it waits for, unless a variable names them.
   function services(text,   names) {
     if (text !~ /until|while|wait/) return ""
     text = " " substr(text, 1, 4096); gsub(/[$}]|svc\.clusterset/, "X", text)
@@ -78,7 +80,8 @@ allowed_fields() { awk -v kind="$1" -v fields="$2" '
     getline mark; mark = mark "\n"; RS = "\""
     while ((getline text) > 0) {
       if (!(text in change)) measure(text)
-      if (inValue && level + lowest[text] > 0) { level += change[text]; if (isKept) out = out text } else punctuation(text)
+      if (inValue && level + lowest[text] > 0) { level += change[text]; if (isKept) out = out text }
+      else punctuation(text)
       if ((getline text) <= 0) break
       while (index(text, "\\") && match(text, /\\+$/) && RLENGTH % 2 && (getline more) > 0)
         text = isKey || (isKept && (inValue || path in commands)) ? text "\"" more : more
@@ -87,9 +90,13 @@ allowed_fields() { awk -v kind="$1" -v fields="$2" '
     if (hasItems && !depth) print (token == "" ? "end" : "next " token) > "/dev/stderr"
   }'
 }
+page() {
+  section
+  get --raw "$1"
+}
 list() {
   token='' complete=false
-  while ending=$({ section; get --raw "$2&continue=$token"; } | allowed_fields "$1" "$3" 2>&1 >&9); do
+  while ending=$(page "$2&continue=$token" | allowed_fields "$1" "$3" 2>&1 >&9); do
     token=${ending#next }
     case $token in end) complete=true ;; *[!A-Za-z0-9_-]*) ;; ?*) continue ;; esac
     break
@@ -102,7 +109,8 @@ list() {
 names() {
   complete=true
   table=$(get "$2" -A --no-headers) || complete=false
-  printf '%s\n' "$table" | awk -v kind="$1" 'NF { printf "{\"kind\":\"%s\",\"metadata\":{\"name\":\"%s\",\"namespace\":\"%s\"}}\n", kind, $2, $1 }'
+  printf '%s\n' "$table" | awk -v kind="$1" 'NF {
+    printf "{\"kind\":\"%s\",\"metadata\":{\"name\":\"%s\",\"namespace\":\"%s\"}}\n", kind, $2, $1 }'
   echo "{\"kind\":\"$1List\",\"complete\":$complete}"
   $complete || incomplete failed "$1" || true
 }
