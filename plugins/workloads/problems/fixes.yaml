@@ -190,9 +190,11 @@ fixes:
       question: 'If {match.machine} still runs, two writers can corrupt a volume. Enter its name once you know that it is powered off.'
       candidates: ['{match.machine}']
     actions:
+      # Controllers keep changing the other taints of a lost node, so a rollback cannot restore the list.
       - text: Add the taint node.kubernetes.io/out-of-service.
-        api: node/{match.machine}
-        changes: [{addItem: {key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute}, in: [spec, taints]}]
+        onControlPlane: true
+        run: '{use:kubectl} taint --overwrite node {match.machine} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
+        undo: '{use:kubectl} taint node {match.machine} node.kubernetes.io/out-of-service:NoExecute-'
         check: |
           [ "$({use:kubectl} get node {match.machine} -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = Unknown ] || exit
           ! ping -c 2 -W 2 {match.address} >/dev/null 2>&1 || { echo 'the machine answers'; exit 1; }

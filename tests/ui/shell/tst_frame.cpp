@@ -804,7 +804,8 @@ void TestFrame::theFrameDescribesTheCase()
              qPrintable(cluster->accessibleName()));
     SAYS(cluster->accessibleDescription(), "Failed");
     SAYS(textShownIn(m_harness->find<QWidget>("statusBar")), "Read-only");
-    for (int page = kStepCount; page < kPageCount; ++page) {
+    QVERIFY(!isEnabled("view-workloads")); // the API server of the demo is down
+    for (int page = kStepCount; page < int(Page::Workloads); ++page) {
         QTest::keyClick(&window(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
         QCOMPARE(window().page(), Page(page));
         QVERIFY(m_harness->find<StepButton>("step-diagnosis")->isChecked());
