@@ -1,5 +1,5 @@
 gordian_add_module(core
-    SOURCES artifact.cpp case.cpp distribution.cpp fact.cpp json.cpp node.cpp plannedchange.cpp
+    SOURCES addressrange.cpp artifact.cpp case.cpp distribution.cpp fact.cpp json.cpp node.cpp plannedchange.cpp
             privatefile.cpp productversion.cpp secret.cpp untrustedfile.cpp vertexstate.cpp
             fixing/confinement.cpp fixing/options.cpp fixing/revision.cpp
             text/glob.cpp text/lineshape.cpp text/linetime.cpp text/localizedtext.cpp text/yamltree.cpp

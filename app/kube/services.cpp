@@ -3,6 +3,7 @@
 
 #include "kube/services.h"
 
+#include "core/addressrange.h"
 #include "core/json.h"
 #include "core/text/editdistance.h"
 
@@ -10,7 +11,6 @@
 #include <QSet>
 
 #include <algorithm>
-#include <numeric>
 
 namespace gordian::kube {
 
@@ -38,22 +38,6 @@ bool isTypo(const QString &one, const QString &other)
     static const QRegularExpression serial(uR"(\d+|\b[a-zA-Z]{1,2}\b)"_s);
     return QString(one).remove(serial) != QString(other).remove(serial)
         && editDistance(one, other) <= kMaxTypos;
-}
-
-/// IPv4 only; false for anything else.
-bool isInRange(const QString &address, const QString &cidr)
-{
-    const auto numberOf = [](const QString &text) {
-        const QStringList bytes = text.split(u'.');
-        return bytes.size() != 4
-            ? -1
-            : std::accumulate(bytes.cbegin(), bytes.cend(), qint64(0), [](qint64 sum, const QString &each) {
-                  return sum << 8 | (each.toInt() & 0xff);
-              });
-    };
-    const int hostBits = 32 - std::clamp(cidr.section(u'/', 1).toInt(), 0, 32);
-    return numberOf(address) >= 0
-        && numberOf(address) >> hostBits == numberOf(cidr.section(u'/', 0, 0)) >> hostBits;
 }
 
 /// No controller removes a deleted pod from a restored or handwritten slice. An address outside the pod
@@ -149,7 +133,6 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
                             .culprit = each->ref,
                             .field = u"spec.replicas"_s,
                             .actual = u"0"_s,
-                            .replacement = u"1"_s,
                             .related = service.ref};
             return isFailing && at(each->json(), "spec.replicas") == 0
                 ? std::optional(problem.quote(*each, "spec.replicas"))

@@ -3,17 +3,14 @@
 
 #include "network/plan/targetvalidation.h"
 
-#include "core/inet.h"
+#include "core/addressrange.h"
 #include "core/lists.h"
 
 #include <algorithm>
-#include <array>
 
 namespace gordian::network {
 
 namespace {
-
-constexpr int kMinPrefixLength = 8; // a default route, or half of one, says nothing about pods
 
 /// The API server has the first address of the Service range, and by convention DNS has the tenth.
 bool isInServiceRange(const QString &api, const QString &dns)
@@ -23,24 +20,6 @@ bool isInServiceRange(const QString &api, const QString &dns)
 }
 
 } // namespace
-
-bool isInRange(const QString &address, const QString &cidr)
-{
-    const int family = isIpv6(address) ? AF_INET6 : AF_INET;
-    const int bits = isIpv6(address) ? 128 : 32;
-    const QByteArrayList parts = cidr.toLatin1().split('/');
-    const int length = parts.size() > 1 ? parts.at(1).toInt() : bits;
-    std::array<unsigned char, 16> one{};
-    std::array<unsigned char, 16> other{};
-    if (length < kMinPrefixLength || length > bits
-        || inet_pton(family, address.toLatin1().constData(), one.data()) != 1
-        || inet_pton(family, parts.first().constData(), other.data()) != 1) {
-        return false;
-    }
-    const int whole = length / 8;
-    return std::equal(one.cbegin(), one.cbegin() + whole, other.cbegin())
-        && (length % 8 == 0 || (one.at(whole) ^ other.at(whole)) >> (8 - length % 8) == 0);
-}
 
 bool isPodAddress(const QString &address, const NodeNetwork &sender, const NodeNetwork &owner)
 {

@@ -4,11 +4,10 @@
 
 // Decides where a node may send test packets (ADR 28). Private to this module.
 
+#include "core/addressrange.h"
 #include "network/plan/testplan.h"
 
 namespace gordian::network {
-
-bool isInRange(const QString &address, const QString &cidr);
 
 /// Whether `sender` has evidence of its own that this address, which `owner` reports, belongs to a pod.
 bool isPodAddress(const QString &address, const NodeNetwork &sender, const NodeNetwork &owner);
