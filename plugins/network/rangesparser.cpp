@@ -127,6 +127,10 @@ void RangesParser::parse(const Artifact &artifact, FactSink &sink) const
             if (!loopback && overlap(range, host)) {
                 sink.add(factAt(sourceAt(artifact, host.line, host.line),
                                 QStringLiteral("network.pod-range-overlap"), host.text, range.text));
+                if (host.length <= range.length) {
+                    sink.add(factAt(sourceAt(artifact, host.line, host.line),
+                                    QStringLiteral("network.pod-range-inside"), host.text, range.text));
+                }
                 break;
             }
         }

@@ -13,6 +13,9 @@ checks:
     component: network
     title: CIDR overlap with the node network
     outcomes:
+      # A smaller node network may lie in a part of the range that no pod uses.
+      - if: network.pod-range-inside exists
+        failed: 'Every address of {subject} is also in the node network {network.pod-range-inside}'
       - if: network.pod-range-overlap exists
         degraded: '{subject} overlaps the node network {network.pod-range-overlap}'
     otherwise: {healthy: 'Pod and Service CIDRs do not overlap the node network'}
@@ -35,6 +38,7 @@ facts:
     type: text
     from: [network.managers]
     pattern: ^network-manager (?P<subject>\S+) (?P<value>\S.*)$
+  network.pod-range-inside: {type: text, from: [network.managers]}
   network.pod-range-overlap: {type: text, from: [network.managers]}
   network.pod-rp-filter:
     type: int

@@ -2761,3 +2761,5 @@ texts:
     ru: 'То, что его выключило, может сделать это снова. Исключите интерфейсы CNI из менеджера сети.'
   - en: 'Set {object.name} up.'
     ru: 'Включите {object.name}.'
+  - en: "Every address of {subject} is also in the node network {network.pod-range-inside}"
+    ru: "Каждый адрес {subject} входит и в сеть узла {network.pod-range-inside}"
