@@ -138,6 +138,7 @@ QByteArray Extractor::finish()
         takeSegment(std::exchange(m_line, {}));
     }
     endDocument(m_document.syntax == Syntax::Yaml);
+    m_objects.prepend(m_described.finish()); // the same object as YAML or JSON says more
     return std::exchange(m_rest, {});
 }
 
@@ -160,6 +161,7 @@ void Extractor::takeSegment(QByteArrayView segment)
     }
     if (document.syntax == Syntax::Text) {
         m_rest.append(segment);
+        m_described.add(m_isAtLineStart && !m_followsLog ? segment : QByteArrayView());
     } else {
         document.text.append(segment);
         document.syntax == Syntax::Json ? takeJson(segment) : takeYaml(segment);

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Takes the API objects out of a text of any length: the JSON or YAML of `kubectl get`, a response of the API
-// server, or a file of a dump or a bundle. It holds one object at a time. The text is untrusted. One thread.
+// Takes the API objects out of a text of any length: the output of `kubectl get` or `describe`, a response of
+// the API server, or a file of a dump or a bundle. It holds one object at a time. The text is untrusted. One
+// thread.
+
+#include "kube/described.h"
 
 #include <QByteArray>
 #include <QSet>
@@ -67,6 +70,7 @@ private:
     bool m_followsLog = false;
     bool m_hasPods = false;
     Document m_document;
+    DescribedObjects m_described;
     QByteArray m_rest;
     QByteArray m_objects;
 };
