@@ -2,4 +2,4 @@ gordian_add_module(assistant
     SOURCES auditlog.cpp casequeries.cpp chatresponse.cpp mcpserver.cpp modelsettings.cpp modelview.cpp quotations.cpp secondopinion.cpp toolbox.cpp
             toolcatalog.cpp toolrun.cpp
     LINK gordian_session gordian_report
-    PRIVATE_LINK gordian_guard PkgConfig::RE2 Qt6::Network)
+    PRIVATE_LINK gordian_guard gordian_kube PkgConfig::RE2 Qt6::Network)

@@ -4,8 +4,11 @@
 #include "assistant/casequeries.h"
 
 #include "core/computedoutput.h"
+#include "core/json.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
+#include "kube/containers.h"
+#include "kube/kinds.h"
 #include "report/document/causepage.h"
 #include "report/summary/networksummary.h"
 #include "report/summary/preflightsummary.h"
@@ -169,6 +172,41 @@ QString describeArtifact(const Artifact &artifact, const Phrases &phrases)
         + (artifact.state == ArtifactState::Collected
                ? QString()
                : u"\n[%1 %2]"_s.arg(phrases.artifactState(artifact.state), artifact.note));
+}
+
+Result<QString> describeObjects(const CaseFormatter &words, const QString &resource, const QString &space,
+                                const QString &name)
+{
+    const auto &covered = words.input().diagnosis.workloads;
+    const kube::Kind *kind = kube::kindNamed(resource.section(u'.', 0, 0));
+    if (!covered || !kind) {
+        return failure(ErrorCode::NothingToDo, u"No such objects were collected. See get_api_object."_s);
+    }
+    const kube::Store store(words.input().investigated.artifact(covered->source, kObjectsProbe)->output);
+    kube::Objects objects = store.all(QLatin1String(kind->name), kind->isNamespaced ? space : QString());
+    std::ranges::stable_partition(
+        objects, [](const kube::Object *each) { return !each->isReady && each->phase != u"Succeeded"; });
+    QStringList lines;
+    if (store.listing(QLatin1String(kind->name), space) != kube::Listing::Complete) {
+        lines << u"This list may be incomplete."_s;
+    }
+    for (const kube::Object *each : std::as_const(objects)) {
+        if (name.isEmpty()) {
+            const bool isPod = each->ref.kind == u"Pod";
+            lines << QStringList{each->ref.path(), isPod ? kube::statusOf(*each) : each->phase,
+                                 each->isReady ? u"Ready"_s : QString(), each->nodeName,
+                                 textAt(each->parsed(), "message")}
+                         .join(u' ')
+                         .simplified();
+        } else if (each->ref.name == name) {
+            lines << kube::yamlOf(*each);
+            for (const kube::Object *event : store.eventsOf(*each)) {
+                lines << u"Event %1: %2"_s.arg(textAt(event->json(), "reason"),
+                                               textAt(event->json(), "message"));
+            }
+        }
+    }
+    return lines.join(u'\n');
 }
 
 QString describeNetworkTests(const CaseFormatter &words)

@@ -24,6 +24,9 @@ Result<QString> searchEvidence(const Case &investigated, const QString &pattern,
                                const std::function<QString(const QString &)> &redacted);
 
 QString describeArtifact(const Artifact &artifact, const Phrases &phrases);
+/// One line for each object, or the object `name` as YAML, with its events. `space` may be empty.
+Result<QString> describeObjects(const CaseFormatter &words, const QString &resource, const QString &space,
+                                const QString &name);
 QString describeNetworkTests(const CaseFormatter &words);
 Result<QString> describePreflight(const CaseFormatter &words);
 QString describePlan(const Plan &plan, const Phrases &phrases);

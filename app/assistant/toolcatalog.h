@@ -21,6 +21,7 @@ struct Tool {
         ListEvidence,
         ReadEvidence,
         Search,
+        Objects,
         Network,
         Upgrade,
         Reboot,

@@ -138,6 +138,9 @@ Result<QString> ToolRun::query() const
         return describeComponent(words, m_arguments[u"component"_s], m_node);
     case Tool::Kind::ListEvidence:
         return listEvidence(words, m_node);
+    case Tool::Kind::Objects:
+        return describeObjects(words, m_arguments[u"resource"_s], m_arguments[u"namespace"_s],
+                               m_arguments[u"name"_s]);
     case Tool::Kind::Network:
         return describeNetworkTests(words);
     case Tool::Kind::Upgrade:

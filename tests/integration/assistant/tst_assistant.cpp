@@ -128,7 +128,9 @@ private slots:
         put("workloads.log", now + " stderr F panic: T3NANT\n");
         put("workloads.objects",
             now + " Container shop/web ended=Error exit=1 restarts=9 brief=true said=\"panic: T3NANT\"\n");
-        put("workloads.api-objects", "{\"state\":{\"terminated\":{\"message\":\"panic: T3NANT\"}}}\n");
+        put("workloads.api-objects",
+            "{\"kind\":\"Pod\",\"metadata\":{\"name\":\"web\",\"namespace\":\"shop\"},"
+            "\"state\":{\"terminated\":{\"message\":\"panic: T3NANT\"}}}\n");
         put("runtime.exited", "    \"message\": \"panic: \\\"T3NANT\\\"\",\n");
         Investigation opened(m_plugins, *m_transports);
         opened.resume(saved);
@@ -141,6 +143,7 @@ private slots:
             QCOMPARE(log.contains(u"--share-application-data"), !isShared);
             for (const QString &text :
                  {log, call("search_logs", "{'pattern':'panic'}", &tools).text,
+                  call("list_objects", "{'resource':'pods','name':'web'}", &tools).text,
                   call("read_evidence", "{'node':'NODE','source':'runtime.exited'}", &tools).text,
                   call("read_evidence", "{'node':'NODE','source':'workloads.api-objects'}", &tools).text,
                   call("read_evidence", "{'node':'NODE','source':'workloads.objects'}", &tools).text}) {
