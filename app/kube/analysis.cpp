@@ -6,6 +6,7 @@
 #include "core/json.h"
 #include "kube/containers.h"
 #include "kube/controllers.h"
+#include "kube/described.h"
 #include "kube/kinds.h"
 #include "kube/placement.h"
 #include "kube/services.h"
@@ -25,6 +26,22 @@ using enum ProblemType;
 
 constexpr int kStartSeconds = 2 * kSettleSeconds; // includes the pull
 constexpr int kRecentSeconds = 60 * 60; // ended pods and Jobs stay for days
+
+/// Without swap, a node that is out of memory keeps rereading its programs from disk, and can stall for many
+/// minutes before the kernel kills a process: https://github.com/kubernetes/kubernetes/issues/18975
+const Object *newestUnlimitedPod(const Store &store, const QString &node)
+{
+    Objects pods = store.podsOn(node);
+    pods.removeIf([&](const Object *pod) {
+        const auto hasLimit = [](const Json &each) { return !at(each, "resources.limits.memory").is_null(); };
+        return pod->hasEnded() || isSystemNamespace(pod->ref.space)
+            || !store.isWithin(pod->created, kRecentSeconds)
+            || std::ranges::all_of(listOf(pod->json(), "spec.containers"), hasLimit);
+    });
+    // A pod that was created after the stall began has not started.
+    const auto rank = [](const Object *pod) { return std::pair(pod->phase == u"Running", pod->created); };
+    return pods.isEmpty() ? nullptr : *std::ranges::max_element(pods, {}, rank);
+}
 
 class Analyzer {
 public:
@@ -169,12 +186,13 @@ std::optional<Problem> Analyzer::podProblem(const Object &pod)
     if (pod.isTerminating || (pod.isReady && pod.restarts == 0)) {
         return pod.isTerminating ? deletionProblem(pod) : std::nullopt;
     }
-    std::optional<Problem> problem =
-        pod.nodeName.isEmpty() ? schedulingProblem(pod) : containerProblem(m_store, pod);
+    const Json &unready = conditionOf(pod.json(), "Ready", "False");
+    std::optional<Problem> problem = textAt(unready, "reason") == kListedReason ? std::nullopt
+        : pod.nodeName.isEmpty()                                                ? schedulingProblem(pod)
+                                 : containerProblem(m_store, pod);
     if (lost && (!problem || problem->type == SandboxFailed)) {
         return lost;
     }
-    const Json &unready = conditionOf(pod.json(), "Ready", "False");
     if (!problem && textAt(unready, "reason") == u"ReadinessGatesNotReady"
         && m_store.isOlderThan(pod.created, kSettleSeconds)) {
         problem = specProblem(ReadinessGate, m_store, pod, u"readinessGates"_s)
@@ -389,9 +407,18 @@ Analysis Analyzer::run()
 
 } // namespace
 
-Analysis analyze(const Store &store, const Ref &focus)
+Analysis analyze(const Store &store, const Ref &focus, const QStringList &stalledNodes)
 {
-    return Analyzer(store, focus).run();
+    Analysis result = Analyzer(store, focus).run();
+    for (const QString &node : stalledNodes) {
+        if (const Object *pod = newestUnlimitedPod(store, node)) {
+            Problem problem = specProblem(NodeStalled, store, *pod);
+            problem.basis = Basis::Inferred;
+            problem.quote(*pod, "spec.containers").quote(*pod, "metadata.creationTimestamp");
+            result.failures.append({store.workloadOf(*pod), {pod}, problem});
+        }
+    }
+    return result;
 }
 
 } // namespace gordian::kube

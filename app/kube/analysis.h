@@ -24,7 +24,8 @@ struct Analysis {
 
 /// `focus`, unless null, is the object or namespace that the operator asks about: only the failures that
 /// affect it are returned. Takes linear time, apart from the nodes that each unschedulable workload is
-/// compared with.
-Analysis analyze(const Store &store, const Ref &focus = {});
+/// compared with. `stalledNodes` are the names of those whose kernel accepts connections that no process
+/// answers.
+Analysis analyze(const Store &store, const Ref &focus = {}, const QStringList &stalledNodes = {});
 
 } // namespace gordian::kube

@@ -16,6 +16,7 @@ namespace gordian::kube {
 enum class ProblemType {
     NodeNotReady,
     NodePressure,
+    NodeStalled,
     StaticPodFailing,
     PodOnDeadNode,
     // Scheduling
@@ -88,6 +89,7 @@ enum class ProblemType {
 /// In packs, in the order of ProblemType.
 inline constexpr std::array kProblemNames{"node-not-ready",
                                           "node-pressure",
+                                          "node-stalled",
                                           "static-pod-failing",
                                           "pod-on-dead-node",
                                           "scheduling-gated",

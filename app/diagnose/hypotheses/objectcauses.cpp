@@ -63,6 +63,17 @@ bool isAboutNode(const kube::Failure &failure)
         || (problem.type == StaticPodFailing && kube::isSystemNamespace(failure.subject.space));
 }
 
+QStringList stalledNodes(const FactStore &facts)
+{
+    QStringList names;
+    for (const QString &node : facts.nodes()) {
+        names += mapped(facts.facts(node, u"node.stalled"_s),
+                        [](const Fact *each) { return displayValue(each->value); });
+    }
+    names.removeDuplicates();
+    return names;
+}
+
 bool leadsToNode(const FixStep &step)
 {
     return step.command.startsWith(u"gordianctl diagnose ");
@@ -101,7 +112,8 @@ ObjectCauses::ObjectCauses(RuleEvaluator &eval, const ErrorCatalog &catalog)
     }
     m_component = workloads->id;
     const QString focus = eval.facts().record(m_source)->api.value_or(ApiSource()).focus;
-    const kube::Analysis analysis = kube::analyze(*m_store, kube::Ref::fromText(focus));
+    const kube::Analysis analysis =
+        kube::analyze(*m_store, kube::Ref::fromText(focus), stalledNodes(eval.facts()));
     m_coverage = {m_source, focus, analysis.pods, analysis.startingPods, m_store->unfinishedLists(), {}, 0};
     QHash<QString, qsizetype> places;
     for (const kube::Failure &failure : analysis.failures) {

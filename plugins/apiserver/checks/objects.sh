@@ -26,10 +26,21 @@ else
 fi
 section kubelets
 i=0
+call() {
+  curl -v -g --noproxy '*' --connect-timeout 2 --max-time 3 -o /dev/null \
+    -w 'connected=%{time_connect}.' "http://$a:$1/" 2>&1
+}
+# The kernel accepts the connection, but sshd does not get to run.
+stalls() {
+  said=$(call 22)
+  case $?:$said in
+  28:*connected=0.000000. | 28:*connected=0.000.) ;;
+  28:*) echo "node $name stalls: sshd and the kubelet do not answer" ;;
+  esac
+}
 # A refusal is an answer: the machine is up.
 silent() {
-  said=$(curl -v -g --noproxy '*' --connect-timeout 2 --max-time 3 -o /dev/null \
-    -w 'connected=%{time_connect}.' "http://$a:$1/" 2>&1)
+  said=$(call "$1")
   case $?:$said in 7:*'No route to host'* | 28:*connected=0.000000. | 28:*connected=0.000.) ;; *) return 1 ;; esac
 }
 knock() {
@@ -48,7 +59,12 @@ reach() {
   shift 4; ready=$*
   case $a in *:*) a=[$a] ;; esac
   if [ "$ready" = Unknown ] && [ "${a#-}" = "$a" ]; then knock & fi
-  { curl -sS -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$a:$port/healthz" >/dev/null 2>&1; printf 'kubelet %s %s:%s ready %s curl %s\n' "$name" "$a" "$port" "$ready" "$?"; } &
+  {
+    curl -sS -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$a:$port/healthz" >/dev/null 2>&1
+    code=$?
+    printf 'kubelet %s %s:%s ready %s curl %s\n' "$name" "$a" "$port" "$ready" "$code"
+    [ "$code" != 28 ] || stalls
+  } &
 }
 rows reach "$nodes"
 wait

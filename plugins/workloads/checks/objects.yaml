@@ -50,6 +50,7 @@ checks:
 facts:
   workloads.service-without-endpoints: {type: text, from: [workloads.objects, workloads.api-objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
   workloads.service-without-proxy: {type: text, from: [workloads.objects, workloads.api-objects], pattern: '^- NoProxy (?P<value>\S+)'}
+  node.stalled: {type: text, from: [apiserver.objects], pattern: '^node (?P<subject>(?P<value>\S+)) stalls'}
   node.ready: {type: text, from: [workloads.api-objects]}
   workloads.short-of-pods:
     type: int

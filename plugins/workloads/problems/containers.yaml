@@ -272,6 +272,18 @@ errors:
         risk: The pods of the workload are replaced.
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#node-out-of-memory-behavior']
 
+  stalled-node:
+    problem: node-stalled
+    suspected: true
+    ends: true
+    title: '{machine} does not respond, and is probably out of memory; {object} started there last, without a memory limit'
+    why: Its kernel accepts connections, but neither sshd nor the kubelet answers. A saturated disk looks the same.
+    steps:
+      - text: 'Set a memory limit that the node can provide, or run fewer replicas there.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://github.com/kubernetes/kubernetes/issues/18975']
+
   probe-on-closed-port:
     problem: probe-port-closed
     title: 'The {detail} probe of {object} checks port {actual}, on which nothing listens'

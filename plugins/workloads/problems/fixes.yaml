@@ -58,7 +58,7 @@ fixes:
     verify: *rolled-out
 
   stop-workload:
-    causes: [derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
+    causes: [derived.workloads.stalled-node, derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
     title: Scale {match.object} to 0
     effect: The application stops, and the node gets its memory back. Give it a memory limit before you start it again.
     risk: high
