@@ -157,10 +157,9 @@ Artifact answered(const QString &node, const RequestedProbe &question, const Fra
     if (output.torn && !head) {
         result.addOmission(Omission::Kind::Failure, {}); // unlike the cap, this loses the newest lines
     }
-    if (const bool isPreflight = result.probe == kPreflightObjectsProbe;
-        (isPreflight || result.probe == kObjectsProbe) && result.answered() && !parts.notApplicable) {
-        result.output = kube::linesFromNode(
-            parts.output, isPreflight ? kube::Purpose::Preflight : kube::Purpose::Diagnosis);
+    if (const auto purpose = kube::purposeOf(result.probe);
+        purpose && result.answered() && !parts.notApplicable) {
+        result.output = kube::linesFromNode(parts.output, *purpose);
         result.sections.clear();
     }
     result.outputBytes = result.truncated ? -1 : result.output.size();

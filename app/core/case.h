@@ -20,8 +20,6 @@ namespace gordian {
 
 /// The probe whose artifact holds API objects, as kube/kinds.h writes them.
 inline constexpr QLatin1String kObjectsProbe("workloads.api-objects");
-/// The same for a preflight check, which needs other kinds and fields.
-inline constexpr QLatin1String kPreflightObjectsProbe("preflight.api-objects");
 /// The probe with the logs of failing applications, in sections "NAMESPACE/POD/current" and ".../previous".
 inline constexpr QLatin1String kPodLogsProbe("workloads.log");
 

@@ -20,6 +20,7 @@ struct SourceRef {
     QString section;
     int firstLine = 0;
     int lastLine = 0;
+    QString excerpt = {}; ///< the part of a long line that matters, such as a field of an API object
 
     bool isNull() const { return probe.isEmpty(); }
     friend bool operator==(const SourceRef &, const SourceRef &) = default;

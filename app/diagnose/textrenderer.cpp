@@ -476,6 +476,10 @@ Evidence TextRenderer::evidence(const SourceRef &source) const
         result.basis = m_facts.isLog(source.probe)
             ? Basis::Logged
             : reading->artifact.derivations.value(source.firstLine).basis;
+        if (!source.excerpt.isEmpty()) {
+            result.lines = {source.excerpt.left(kMaxLineLength)};
+            return result;
+        }
         const int first = source.firstLine;
         const int last = std::clamp(source.lastLine, first, first + kMaxLines - 1);
         for (const QByteArray &line : first > 0 ? reading->artifact.lines(first, last) : QByteArrayList()) {
@@ -506,14 +510,6 @@ QVector<Evidence> TextRenderer::withSources(const QVector<Evidence> &pieces) con
 Evidence TextRenderer::evidence(const Fact &fact) const
 {
     Evidence result = evidence(fact.source);
-    if (fact.source.probe == kObjectsProbe || fact.source.probe == kPreflightObjectsProbe) {
-        // The source names the object, and its metadata would fill the line.
-        const Artifact &artifact = *m_facts.investigated().artifact(fact.source.node, fact.source.probe);
-        const QByteArray line = artifact.lines(fact.source.firstLine, fact.source.firstLine).value(0);
-        if (const qsizetype spec = line.indexOf(",\"spec\":"); spec >= 0) {
-            result.lines = {QString::fromUtf8(line.mid(spec + 1, kMaxLineLength))};
-        }
-    }
     result.time = fact.time;
     return result;
 }

@@ -4,6 +4,8 @@
 // The part of the loader for error patterns: why a process exits or refuses.
 
 #include "knowledge/packloader.h"
+
+#include "knowledge/expressionreader.h"
 #include "knowledge/pattern.h"
 
 #include <QRegularExpression>
@@ -35,7 +37,8 @@ QStringList placeholdersOf(const ErrorPattern &pattern)
         QStringLiteral(" object name namespace field actual expected detail amount limit related "
                        "container machine workload pod count status");
     return patternGroups(pattern.line)
-        + QString(QLatin1String("component node") + (pattern.problem.isEmpty() ? QString() : ofProblem))
+        + QString(QLatin1String("component node")
+                  + (pattern.problem.isEmpty() && pattern.fact.isEmpty() ? QString() : ofProblem))
               .split(u' ');
 }
 
@@ -60,15 +63,19 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
 
 void PackLoader::readErrorPattern(const Cursor &at)
 {
-    if (!at.object({"id",        "order", "kind",      "line",         "unless",  "keep",   "in",     "ends",
-                    "proof",     "title", "why",       "steps",        "sources", "quotes", "checks", "error",
-                    "component", "scope", "suspected", "afterSeconds", "object",  "problem"})) {
+    if (!at.object({"id",        "order",        "kind",   "line",    "unless",    "keep",
+                    "in",        "ends",         "proof",  "title",   "why",       "steps",
+                    "sources",   "quotes",       "checks", "error",   "component", "scope",
+                    "suspected", "afterSeconds", "object", "problem", "fact"})) {
         return;
     }
     ErrorPattern result;
     result.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
     result.order = at.integer("order", 50, 0, 1'000);
-    result.line = at.text("line", at.has("problem") ? Presence::Optional : Presence::Required);
+    result.line =
+        at.text("line", at.has("problem") || at.has("fact") ? Presence::Optional : Presence::Required);
+    result.fact =
+        at.has("fact") ? readReference(at, "fact", Reference::Kind::Fact, m_notes.references) : QString();
     if (const QString mistake = at.has("line") ? linePatternError(result.line) : QString();
         !mistake.isEmpty()) {
         at.child("line").error(mistake);

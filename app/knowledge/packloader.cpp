@@ -104,8 +104,9 @@ void PackLoader::read(const QVector<PackSource> &sources)
         }
     }
     m_knowledge.m_recoveries = readRecoveries(packs, m_knowledge, m_catalogs, m_shared);
-    m_shared.commands.insert(QStringLiteral("api-lists"), kube::listCommands(kube::Purpose::Diagnosis));
-    m_shared.commands.insert(QStringLiteral("preflight-lists"), kube::listCommands(kube::Purpose::Preflight));
+    for (const kube::Collection &each : kube::collections()) {
+        m_shared.commands.insert(QLatin1String(each.command), kube::listCommands(each.purpose));
+    }
     m_shared.commands.insert(QStringLiteral("system-namespaces"), kube::systemNamespaces().join(u' '));
     expandSharedParts(m_shared, m_notes, m_knowledge.m_probes, m_knowledge.m_fixes, m_problems);
     for (FixRule &fix : m_knowledge.m_fixes) {

@@ -109,7 +109,7 @@ inline constexpr auto kFields<ErrorPattern> = recordfields::all(
     &ErrorPattern::title, &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources,
     &ErrorPattern::quotes, &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component,
     &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects,
-    &ErrorPattern::problem);
+    &ErrorPattern::fact, &ErrorPattern::problem);
 
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,

@@ -202,6 +202,8 @@ struct ErrorPattern {
     bool suspected = false; ///< a Dependency confirms nothing; a Difference counts only if an error names it
     int afterSeconds = 0; ///< of Stuck: a shorter wait is normal
     QVector<ObjectRule> objects;
+    QString fact; ///< of a Dependency or Stuck: replaces `in`; its subject is the object, and its value the
+                  ///< detail
     QString problem; ///< of an Object: one of kube::kProblemNames, or "impact"
 };
 

@@ -3,8 +3,10 @@
 
 #include "kube/kinds.h"
 
+#include "core/case.h"
 #include "core/json.h"
 #include "guard/secretfilter.h"
+#include "kube/fields.h"
 
 #include <QHash>
 #include <QSet>
@@ -154,6 +156,65 @@ constexpr auto kPreflightKinds = std::to_array<Kind>({
      "&fieldSelector=reason=FailedMount"},
 });
 
+#define GORDIAN_KUBE_SYSTEM "&fieldSelector=metadata.namespace=kube-system"
+
+constexpr auto kAddOnFields =
+    "spec{template{metadata{labels} spec{serviceAccountName containers{ports{name containerPort}}}}} "
+    "status{readyReplicas numberReady}";
+
+constexpr auto kAddOnKinds = std::to_array<Kind>({
+    {"ClusterRoleBinding", "rbac.authorization.k8s.io/v1", "clusterrolebindings", "", false,
+     "roleRef{name} subjects{namespace name}"},
+    {"ClusterRole", "rbac.authorization.k8s.io/v1", "clusterroles", "", false,
+     "metadata{managedFields{manager fieldsV1{f:rules{}}}}"},
+    {"ServiceAccount", "v1", "serviceaccounts", "", true, "", GORDIAN_KUBE_SYSTEM},
+    {"Service", "v1", "services", "", true,
+     "spec{clusterIP selector internalTrafficPolicy ports{port protocol targetPort}}", GORDIAN_KUBE_SYSTEM},
+    {"Deployment", "apps/v1", "deployments", "", true, kAddOnFields, GORDIAN_KUBE_SYSTEM},
+    {"DaemonSet", "apps/v1", "daemonsets", "", true, kAddOnFields, GORDIAN_KUBE_SYSTEM},
+    // The node leaves out the arguments of the plugins that can take credentials.
+    {"ConfigMap", "v1", "configmaps", "", true, "data{Corefile}",
+     GORDIAN_KUBE_SYSTEM ",metadata.name=coredns"},
+});
+
+constexpr auto kCalicoGroup = "crd.projectcalico.org/v1";
+constexpr auto kTyphaOnly = "&fieldSelector=metadata.name=calico-typha";
+
+constexpr auto kCalicoKinds = std::to_array<Kind>({
+    {"Node", "v1", "nodes", "", false,
+     "metadata{annotations{projectcalico.org/IPv4Address}} status{addresses}"},
+    {"IPPool", kCalicoGroup, "ippools", "", false,
+     "spec{cidr vxlanMode ipipMode natOutgoing disabled assignmentMode allowedUses nodeSelector}"},
+    {"IPAMBlock", kCalicoGroup, "ipamblocks", "", false,
+     "spec{cidr unallocated attributes{secondary{pod{}}}}"},
+    {"IPReservation", kCalicoGroup, "ipreservations", "", false, "spec{reservedCIDRs}"},
+    {"BGPPeer", kCalicoGroup, "bgppeers", "", false, "spec{nodeSelector peerSelector}"},
+    {"BGPConfiguration", kCalicoGroup, "bgpconfigurations", "", false, "spec{nodeToNodeMeshEnabled}"},
+    {"FelixConfiguration", kCalicoGroup, "felixconfigurations", "", false, "spec{vxlanEnabled ipipEnabled}"},
+    {"ClusterInformation", kCalicoGroup, "clusterinformations", "", false, "spec{datastoreReady}"},
+    {"Installation", "operator.tigera.io/v1", "installations", "", false, ""},
+    {"TigeraStatus", "operator.tigera.io/v1", "tigerastatuses", "", false, "status{" GORDIAN_CONDITIONS "}"},
+    {"DaemonSet", "apps/v1", "daemonsets", "", true, "status{numberReady desiredNumberScheduled}",
+     "&fieldSelector=metadata.name=calico-node"},
+    {"Deployment", "apps/v1", "deployments", "", true,
+     "spec{replicas template{metadata{labels}}} status{readyReplicas}", kTyphaOnly},
+    {"Service", "v1", "services", "", true, "spec{selector ports{name}}", kTyphaOnly},
+    {"ConfigMap", "v1", "configmaps", "", true, "data{typha_service_name}",
+     "&fieldSelector=metadata.name=calico-config"},
+    {"Pod", "v1", "pods", "", true, "spec{nodeName}", "&labelSelector=k8s-app=calico-node"},
+    // Last, since its age counts.
+    {"Lease", "coordination.k8s.io/v1", "leases", "", true, "spec{renewTime}",
+     GORDIAN_KUBE_SYSTEM ",metadata.name=kube-controller-manager"},
+});
+
+// In the order of Purpose.
+constexpr auto kCollections = std::to_array<Collection>({
+    {Purpose::Diagnosis, kObjectsProbe, "api-lists", kKinds},
+    {Purpose::Preflight, QLatin1String("preflight.api-objects"), "preflight-lists", kPreflightKinds},
+    {Purpose::AddOns, QLatin1String("workloads.add-ons"), "add-on-lists", kAddOnKinds},
+    {Purpose::Calico, QLatin1String("calico.resources"), "calico-lists", kCalicoKinds},
+});
+
 struct Field {
     std::string name;
     bool isWhole = true;
@@ -185,8 +246,8 @@ const std::vector<Field> &fieldsOf(const Kind &kind)
 {
     static const auto all = [] {
         std::map<const Kind *, std::vector<Field>> trees;
-        for (const Purpose purpose : {Purpose::Diagnosis, Purpose::Preflight}) {
-            for (const Kind &each : kinds(purpose)) {
+        for (const Collection &collection : kCollections) {
+            for (const Kind &each : collection.kinds) {
                 std::istringstream words(fieldWords(each).toStdString());
                 readFields(words, trees[&each]);
             }
@@ -249,6 +310,28 @@ void withholdMessages(Json &value)
     }
 }
 
+/// The rules trust the objects of add-ons, so those that a tenant can write are left out. So are the names of
+/// people, and the roles that were made for them.
+Json ofSystem(Json object)
+{
+    const auto isSystem = [](const Json &named) {
+        const QString name = textAt(named, "name");
+        return isSystemNamespace(textAt(named, "namespace")) || name.startsWith(u"system:")
+            || name.startsWith(u"kubeadm:") || name == u"cluster-admin";
+    };
+    const QString kind = textAt(object, "kind");
+    if (kind == u"ClusterRoleBinding") {
+        Json::array_t subjects = itemsAt(object, "subjects");
+        std::erase_if(subjects, std::not_fn(isSystem));
+        object["subjects"] = subjects;
+        return subjects.empty() ? Json() : object;
+    }
+    const QString space = textOf(object, "metadata.namespace");
+    const bool isKept = kind == u"ClusterRole" ? isSystem(valueAt(object, "metadata"))
+                                               : space.isEmpty() || isSystemNamespace(space);
+    return isKept ? object : Json();
+}
+
 /// The numbered parts in the output of a node, which could use them to describe objects of any size.
 class ObjectParts {
 public:
@@ -298,9 +381,21 @@ QString Kind::listPath(const QString &space) const
         + u"?limit="_s + QString::number(kPageSize) + QLatin1String(query);
 }
 
+std::span<const Collection> collections()
+{
+    return kCollections;
+}
+
+std::optional<Purpose> purposeOf(const QString &probe)
+{
+    const auto found =
+        std::ranges::find_if(kCollections, [&](const Collection &each) { return each.probe == probe; });
+    return found == kCollections.cend() ? std::nullopt : std::optional(found->purpose);
+}
+
 std::span<const Kind> kinds(Purpose purpose)
 {
-    return purpose == Purpose::Diagnosis ? std::span<const Kind>(kKinds) : kPreflightKinds;
+    return kCollections.at(std::size_t(purpose)).kinds;
 }
 
 const Kind *kindNamed(const QString &name, Purpose purpose)
@@ -321,7 +416,7 @@ bool isObjectName(const QString &name)
     const auto isAlphanumeric = [](QChar each) { return each.unicode() < 0x80 && each.isLetterOrNumber(); };
     return !name.isEmpty() && name.size() <= kMaxLength && isAlphanumeric(name.front())
         && std::ranges::all_of(
-            name, [&](QChar each) { return isAlphanumeric(each) || QStringView(u"-._").contains(each); });
+            name, [&](QChar each) { return isAlphanumeric(each) || QStringView(u"-._:").contains(each); });
 }
 
 bool hasValidNames(const Json &object)
@@ -380,7 +475,7 @@ QByteArray linesFromNode(const QByteArray &output, Purpose purpose)
         if (line.startsWith(ObjectParts::kPrefix)) {
             parts.add(line, isWhole ? value : Json(), line.size() + parts.restoredBytes() - restored);
         } else if (const Kind *kind = kindNamed(name, purpose); kind && isWhole) {
-            lines += storedLine(value, *kind);
+            lines += storedLine(purpose < Purpose::AddOns ? value : ofSystem(value), *kind);
         } else if (name.endsWith(u"List")) {
             const bool isComplete = !std::exchange(hasLoss, false) && isTrueAt(value, "complete");
             finished.insert(isComplete ? kindNamed(name.chopped(4), purpose) : nullptr);

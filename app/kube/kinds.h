@@ -9,6 +9,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <optional>
 #include <span>
 
 namespace gordian::kube {
@@ -16,7 +17,10 @@ namespace gordian::kube {
 /// Each has its own kinds and fields, and its own store.
 enum class Purpose {
     Diagnosis,
-    Preflight, ///< what a drain or a reboot would do; read only on a node
+    // These are read only on a node.
+    Preflight, ///< what a drain or a reboot would do
+    AddOns, ///< what the installer created: the default roles, cluster DNS and kube-proxy
+    Calico,
 };
 
 struct Kind {
@@ -33,6 +37,17 @@ struct Kind {
     QString listPath(const QString &space) const;
 };
 
+/// The objects for one purpose, and the probe whose artifact holds them.
+struct Collection {
+    Purpose purpose;
+    QLatin1String probe;
+    const char *command; ///< the name of listCommands() in packs
+    std::span<const Kind> kinds;
+};
+
+std::span<const Collection> collections();
+/// nullopt if the probe reads no API objects.
+std::optional<Purpose> purposeOf(const QString &probe);
 std::span<const Kind> kinds(Purpose purpose = Purpose::Diagnosis);
 /// By any name that kubectl accepts, in any case. Null if no such objects are kept.
 const Kind *kindNamed(const QString &name, Purpose purpose = Purpose::Diagnosis);

@@ -4,6 +4,7 @@
 #include "kube/relations.h"
 
 #include "core/json.h"
+#include "kube/risks.h"
 #include "kube/services.h"
 
 #include <algorithm>
@@ -65,19 +66,19 @@ void addService(const Store &store, const Object &service, QVector<Relation> &fo
     const auto isProxy = [&](const Object *pod) { return pod->isReady && pod->ref.name.contains(proxy); };
     if (!proxy.isEmpty() && !pods.isEmpty() && store.listing(u"Pod"_s) == Listing::Complete
         && std::ranges::none_of(store.all(u"Pod"_s), isProxy)) {
-        found.append({"workloads.service-without-proxy", {}, service.ref.path(), &service});
+        found.append(
+            {"workloads.service-without-proxy", {}, service.ref.path(), &service, "metadata.labels"});
     }
 }
 
-} // namespace
-
-QVector<Relation> relationsIn(const Store &store, const QString &space)
+QVector<Relation> workloadRelations(const Store &store, const QString &space)
 {
     QVector<Relation> found;
     for (const Object *node : store.all(u"Node"_s)) {
         for (const char *status : {"True", "False", "Unknown"}) {
             if (!conditionOf(node->json(), "Ready", status).is_null()) {
-                found.append({"node.ready", node->ref.name, QLatin1String(status), node});
+                found.append(
+                    {"node.ready", node->ref.name, QLatin1String(status), node, "status.conditions"});
             }
         }
     }
@@ -87,7 +88,7 @@ QVector<Relation> relationsIn(const Store &store, const QString &space)
         if (const Object *other = isCurrent ? std::exchange(holders[pod->address], pod) : nullptr) {
             found.append({"connectivity.duplicate-ip",
                           u"%1 (%2, %3)"_s.arg(pod->address, other->ref.path(), pod->ref.path()),
-                          pod->nodeName, pod});
+                          pod->nodeName, pod, "status.podIP"});
         }
     }
     for (const Object *service : store.all(u"Service"_s, space)) {
@@ -97,6 +98,25 @@ QVector<Relation> relationsIn(const Store &store, const QString &space)
         }
     }
     return found;
+}
+
+} // namespace
+
+QString Relation::quote() const
+{
+    if (!excerpt.isEmpty()) {
+        return QString::fromUtf8(compactJson(excerpt).mid(1).chopped(1));
+    }
+    const QVector<Citation> quotes = Problem().quote(*object, field).quotes;
+    return quotes.isEmpty() ? QString::fromUtf8(object->text()) : quotes.first().text;
+}
+
+QVector<Relation> relationsIn(const Store &store, Purpose purpose, const QString &space)
+{
+    return purpose == Purpose::Diagnosis ? workloadRelations(store, space)
+        : purpose == Purpose::Preflight  ? risksIn(store)
+        : purpose == Purpose::AddOns     ? addOnRelations(store)
+                                         : calicoRelations(store);
 }
 
 } // namespace gordian::kube

@@ -6,6 +6,7 @@
 // Relations between objects that are no failure by themselves. The packs combine them with what the nodes and
 // the network tests show. A pure function; the result points into the Store.
 
+#include "kube/kinds.h"
 #include "kube/store.h"
 
 namespace gordian::kube {
@@ -16,9 +17,18 @@ struct Relation {
     QString subject;
     QString value;
     const Object *object = nullptr; ///< that shows it
+    const char *field = "spec"; ///< of that object
+    QString excerpt = {}; ///< of a long field
+
+    /// As it occurs in the store.
+    QString quote() const;
 };
 
-/// Of the Services in the namespace `space`, or in all if it is empty, and of all nodes and pods.
-QVector<Relation> relationsIn(const Store &store, const QString &space);
+/// For a diagnosis, only the Services in the namespace `space` count, unless it is empty.
+QVector<Relation> relationsIn(const Store &store, Purpose purpose, const QString &space = {});
+
+// The parts of relationsIn(), by purpose.
+QVector<Relation> addOnRelations(const Store &store);
+QVector<Relation> calicoRelations(const Store &store);
 
 } // namespace gordian::kube

@@ -21,8 +21,12 @@ namespace {
 
 const Kind *storedKind(const QString &name)
 {
-    const Kind *kind = kindNamed(name);
-    return kind ? kind : kindNamed(name, Purpose::Preflight);
+    for (const Collection &each : collections()) {
+        if (const Kind *kind = kindNamed(name, each.purpose)) {
+            return kind;
+        }
+    }
+    return nullptr;
 }
 
 Ref refOf(const QString &kind, const Json &names)
@@ -120,11 +124,14 @@ void Store::read(QByteArrayView text, int line)
 {
     Object object;
     object.m_text = text;
+    object.line = line;
     const Json json = object.parsed();
     const Json &metadata = valueAt(json, "metadata");
     object.ref = refOf(textAt(json, "kind"), metadata);
     if (const QString &kind = object.ref.kind; kind.endsWith(u"List") && storedKind(kind.chopped(4))) {
         m_lists.insert({kind.chopped(4), textAt(json, "namespace")}, isTrueAt(json, "complete"));
+        Object &end = m_listEnds[kind.chopped(4)] = object;
+        end.ref = {u"List"_s, {}, QLatin1String(storedKind(kind.chopped(4))->resource)};
     }
     if (const Kind *kind = json.is_null()
             ? storedKind(
@@ -136,7 +143,6 @@ void Store::read(QByteArrayView text, int line)
     if (!storedKind(object.ref.kind) || !hasValidNames(json)) {
         return;
     }
-    object.line = line;
     object.labels = labelsOf(valueAt(metadata, "labels"));
     object.owner = controllerOf(metadata);
     object.created = textAt(metadata, "creationTimestamp");
@@ -209,6 +215,11 @@ Listing Store::listing(const QString &kind, const QString &space) const
     return isUnfinished || all(kind, space).isEmpty() ? Listing::Unknown : Listing::Partial;
 }
 
+const Object *Store::completeList(const QString &kind) const
+{
+    return listing(kind) == Listing::Complete ? &m_listEnds.at(kind) : nullptr;
+}
+
 QStringList Store::unfinishedLists() const
 {
     QStringList resources;
@@ -221,18 +232,24 @@ QStringList Store::unfinishedLists() const
     return resources;
 }
 
-const Object *Store::lastEvent(const Object &about, const std::function<bool(const Json &)> &accepts) const
+Objects Store::eventsOf(const Object &about) const
 {
-    const Object *last = nullptr;
-    for (const Object *event : m_events.value(about.ref.text())) {
+    Objects events = m_events.value(about.ref.text());
+    events.removeIf([&](const Object *event) {
         // A pod of a StatefulSet has the name of the one that it replaced.
         const QString uid = textOf(event->json(), "involvedObject.uid");
-        if ((uid.isEmpty() || uid == textOf(about.json(), "metadata.uid")) && accepts(event->json())
-            && (!last || timeOfEvent(last->json()) <= timeOfEvent(event->json()))) {
-            last = event;
-        }
-    }
-    return last;
+        return !uid.isEmpty() && uid != textOf(about.json(), "metadata.uid");
+    });
+    std::ranges::stable_sort(events, {}, [](const Object *event) { return timeOfEvent(event->json()); });
+    return events;
+}
+
+const Object *Store::lastEvent(const Object &about, const std::function<bool(const Json &)> &accepts) const
+{
+    const Objects events = eventsOf(about);
+    const auto last = std::find_if(events.crbegin(), events.crend(),
+                                   [&](const Object *each) { return accepts(each->json()); });
+    return last == events.crend() ? nullptr : *last;
 }
 
 Ref Store::workloadOf(const Object &object) const

@@ -14,6 +14,7 @@
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 
 namespace gordian::kube {
@@ -82,10 +83,14 @@ public:
     Objects podsMatching(const QString &space, const Selector &selector) const;
     Objects podsOn(const QString &node) const { return m_podsByNode.value(node); }
     Listing listing(const QString &kind, const QString &space = {}) const;
+    /// The line that ends the list, as evidence of an absence. Null unless the list is complete.
+    const Object *completeList(const QString &kind) const;
     /// The resources ("pods") whose lists were begun and not finished.
     QStringList unfinishedLists() const;
 
-    /// The latest event of this very object that `accepts`; null if there is none.
+    /// Those of this very object, oldest first.
+    Objects eventsOf(const Object &about) const;
+    /// The latest of them that `accepts`; null if there is none.
     const Object *lastEvent(const Object &about,
                             const std::function<bool(const nlohmann::json &)> &accepts) const;
     /// The Deployment, CronJob or other top-level controller of a pod or a Job; else the object itself.
@@ -113,6 +118,7 @@ private:
     QHash<QString, Objects> m_podsByNode;
     QHash<QString, Objects> m_events; ///< by the object that they are about
     QMap<std::pair<QString, QString>, bool> m_lists; ///< whether it is complete, by kind and namespace
+    std::map<QString, Object> m_listEnds; ///< by kind
 };
 
 /// Where SSH reaches the node: its address, or else its name.

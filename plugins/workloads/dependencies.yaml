@@ -3,11 +3,10 @@ errors:
   binding-missing:
     order: 20
     kind: dependency
-    in: [workloads.policies]
+    fact: workloads.unbound-user
     scope: cluster
-    line: '^- (?P<object>\w*RoleBinding \S+) unbound (?P<user>\S+)'
-    error: 'User \W*{user}\W* cannot'
-    title: '{object} is missing or no longer includes {user}'
+    error: 'User \W*{detail}\W* cannot'
+    title: '{object} is missing or no longer includes {detail}'
     object: {apiObject: '{object}'}
     why: The API server authenticates the client, but RBAC grants it no permissions.
     steps:
@@ -18,11 +17,10 @@ errors:
   role-incomplete:
     order: 21
     kind: dependency
-    in: [workloads.policies]
+    fact: workloads.altered-role
     scope: cluster
-    line: '^- (?P<object>ClusterRole \S+) altered (?P<user>\S+)'
-    error: 'User \W*{user}\W* cannot'
-    title: '{object} was edited or deleted and no longer grants a permission that {user} needs'
+    error: 'User \W*{detail}\W* cannot'
+    title: '{object} was edited or deleted and no longer grants a permission that {detail} needs'
     object: {apiObject: '{object}'}
     steps:
       - text: >-
@@ -131,12 +129,11 @@ errors:
   corefile-plugin-missing:
     order: 25
     kind: dependency
-    in: [workloads.policies]
+    fact: coredns.missing-plugin
     scope: cluster
-    line: '^- (?P<object>ConfigMap \S+) lacks (?P<plugin>\w+) (?P<port>\d+)'
-    error: 'coredns.*:{port}: connect: connection refused'
-    title: The Corefile in {object} has no {plugin} plugin on probe port {port}
-    object: {apiField: 'data.Corefile.{plugin}', in: '{object}', actual: missing}
+    error: 'coredns.*:{detail}: connect: connection refused'
+    title: The Corefile in ConfigMap kube-system/coredns has no {object} plugin on probe port {detail}
+    object: {apiField: 'data.Corefile.{object}', in: 'ConfigMap kube-system/coredns', actual: missing}
     steps:
       - text: Add the missing plugin to the Corefile.
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/']

@@ -211,12 +211,12 @@ errors:
   corefile-unusable:
     order: 71
     kind: stuck
-    in: [workloads.policies]
+    fact: coredns.corefile-mistake
     quotes: false
     ends: true
-    line: '^\S+ ConfigMap (?P<object>kube-system/coredns) unusable (?P<detail>.+)'
-    title: 'The Corefile in ConfigMap {object} does not serve cluster names'
-    object: {apiField: data.Corefile, in: 'ConfigMap {object}'}
+    component: coredns
+    title: 'The Corefile in ConfigMap kube-system/coredns does not serve cluster names'
+    object: {apiField: data.Corefile, in: 'ConfigMap kube-system/coredns'}
     steps:
       - text: 'Correct the server block in the Corefile.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
@@ -224,12 +224,11 @@ errors:
   account-missing:
     order: 22
     kind: dependency
-    in: [workloads.policies]
+    fact: workloads.missing-account
     scope: cluster
     suspected: true
-    line: '^- (?P<object>ServiceAccount \S+) missing (?P<user>\S+)'
-    error: ' {user} .*(?:Unauthorized|provide credentials|failed to fetch token)'
-    title: '{object} does not exist, so the API server rejects the token of {user}'
+    error: ' {detail} .*(?:Unauthorized|provide credentials|failed to fetch token)'
+    title: '{object} does not exist, so the API server rejects the token of {detail}'
     object: {apiObject: '{object}', actual: missing}
     steps:
       - text: 'Recreate the ServiceAccount, then restart its pods.'
@@ -238,12 +237,12 @@ errors:
   approval-binding-missing:
     order: 19
     kind: dependency
-    in: [workloads.policies]
+    fact: workloads.unbound-user
     scope: cluster
     suspected: true
-    line: '^- (?P<object>ClusterRoleBinding kubeadm:node-autoapprove-\S+) unbound (?P<user>\S+)'
+    line: ' kubeadm:node-autoapprove-'
     error: 'client-kubelet state= '
-    title: '{object} is missing or no longer includes {user}'
+    title: '{object} is missing or no longer includes {detail}'
     object: {apiObject: '{object}'}
     steps:
       - text: 'Restore the bindings with kubeadm init phase bootstrap-token.'

@@ -306,13 +306,12 @@ errors:
     order: 71
     scope: cluster
     kind: stuck
-    afterSeconds: 0
-    in: [workloads.policies]
+    fact: coredns.service-mistake
     quotes: false
     ends: true
-    line: '^\S+ Service (?P<object>kube-system/kube-dns) unusable (?P<detail>.+)'
-    title: Service {object} does not route to the DNS pods
-    object: {apiObject: 'Service {object}'}
+    component: coredns
+    title: Service kube-system/kube-dns does not route to the DNS pods
+    object: {apiObject: 'Service kube-system/kube-dns'}
     why: CoreDNS can be Ready and still receive no queries.
     steps:
       - text: Compare the Service's selector and ports with the labels and ports of the CoreDNS pods.

@@ -76,7 +76,8 @@ private slots:
     {
         Case checked = saved("upgrade");
         for (Artifact artifact : saved("upgrade").artifacts) {
-            if (artifact.probe == kPreflightObjectsProbe && artifact.state == ArtifactState::Collected) {
+            if (artifact.probe == QLatin1String("preflight.api-objects")
+                && artifact.state == ArtifactState::Collected) {
                 artifact.output +=
                     test::storedManifests(contentsOf("several-risks.yaml"), kube::Purpose::Preflight);
                 artifact.sections.clear();

@@ -163,7 +163,7 @@ void TestWorkloads::handwrittenFaults_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QStringList>("expected");
-    for (const QString &name : QDir(inSources("tests/data/objects")).entryList({u"*.yaml"_s})) {
+    for (const QString &name : QDir(inSources("tests/data/objects")).entryList({u"*.yaml"_s, u"*.txt"_s})) {
         const QStringList parts = QString::fromUtf8(contentsOf(name)).split(u"# expected:"_s);
         for (const QString &part : parts.mid(1)) {
             QTest::newRow(qPrintable(name + part.section(u'\n', 1, 1)))
@@ -236,7 +236,7 @@ void TestWorkloads::relations()
     QFETCH(const QByteArray, manifests);
     const kube::Store store(test::storedManifests(manifests, kube::Purpose::Diagnosis));
     QStringList found;
-    for (const kube::Relation &each : kube::relationsIn(store, {})) {
+    for (const kube::Relation &each : kube::relationsIn(store, kube::Purpose::Diagnosis)) {
         QVERIFY2(m_plugins.knowledge().fact(QLatin1String(each.key)), each.key);
         found << u"%1 %2 %3"_s.arg(QLatin1String(each.key), each.subject, each.value).simplified();
     }

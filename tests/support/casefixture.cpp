@@ -125,7 +125,9 @@ private:
         }
         if (word == QLatin1String("objects")) {
             m_hasManifests = true;
-            return probe(node().change.isValid() ? kPreflightObjectsProbe : kObjectsProbe);
+            const auto purpose =
+                node().change.isValid() ? kube::Purpose::Preflight : kube::Purpose::Diagnosis;
+            return probe(rest.isEmpty() ? kube::collections()[std::size_t(purpose)].probe : rest);
         }
         if (word == QLatin1String("drop")) {
             m_case.artifacts.removeIf(
@@ -277,8 +279,7 @@ private:
             endSection();
             if (const Artifact *earlier = m_case.artifact(m_artifact->node, m_artifact->probe);
                 std::exchange(m_hasManifests, false)) {
-                const auto purpose =
-                    node().change.isValid() ? kube::Purpose::Preflight : kube::Purpose::Diagnosis;
+                const auto purpose = *kube::purposeOf(m_artifact->probe);
                 m_artifact->output =
                     (earlier ? earlier->output : QByteArray()) + storedManifests(m_artifact->output, purpose);
             }

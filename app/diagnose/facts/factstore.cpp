@@ -6,7 +6,6 @@
 #include "core/freshness.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
-#include "kube/risks.h"
 
 #include <algorithm>
 #include <map>
@@ -32,6 +31,11 @@ bool isIncomplete(const ParsedArtifact &reading, const Probe *probe)
     return artifact.state == ArtifactState::TimedOut || artifact.state == ArtifactState::NotCollected
         || isCapped(artifact, probe) || !artifact.omissions.isEmpty()
         || reading.unread != UnknownReason::None;
+}
+
+bool hasObjects(const Artifact &artifact)
+{
+    return artifact.answered() && !artifact.output.isEmpty();
 }
 
 /// A line without a year is dated near a line that has one, if possible; else within the last twelve months.
@@ -91,53 +95,51 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
         }
     }
     findRepresentatives();
-    addObjects();
+    for (const Artifact &each : investigated.artifacts) {
+        if (kube::purposeOf(each.probe) && hasObjects(each) && record(each.node) && !isSuperseded(each)) {
+            addObjects(each);
+        }
+    }
     m_pods = std::make_unique<PodStates>(*this);
 }
 
-std::pair<QString, std::shared_ptr<const kube::Store>> FactStore::newestObjects(const QString &probe) const
+/// A probe that runs once for the cluster may have run on another node before.
+bool FactStore::isSuperseded(const Artifact &objects) const
 {
-    const Artifact *newest = nullptr;
-    for (const Artifact &each : m_case.artifacts) {
-        if (each.probe == probe && each.answered() && !each.output.isEmpty() && record(each.node)
-            && (!newest || newest->collectedAt < each.collectedAt)) {
-            newest = &each;
-        }
-    }
-    if (!newest) {
-        return {};
-    }
-    const NodeRecord &source = *record(newest->node);
+    const Probe *probe = m_knowledge.probe(objects.probe);
+    return probe && probe->isClusterWide && std::ranges::any_of(m_case.artifacts, [&](const Artifact &each) {
+               return each.probe == objects.probe && hasObjects(each) && record(each.node)
+                   && std::pair(objects.collectedAt, &objects) < std::pair(each.collectedAt, &each);
+           });
+}
+
+void FactStore::addObjects(const Artifact &artifact)
+{
+    const NodeRecord &source = *record(artifact.node);
     const bool isLive = source.node.origin != NodeOrigin::Pasted;
     const Distribution &ofNode =
         m_knowledge.distribution(source.distribution.isEmpty() ? m_commonDistribution : source.distribution);
-    const QDateTime readAt =
-        isLive ? newest->collectedAt.addMSecs(clockOffset(newest->node)) : m_case.createdAt;
-    return {newest->node, m_reader.objectsIn(*newest, &ofNode, readAt, isLive)};
-}
-
-void FactStore::addObjects()
-{
-    const auto add = [this](const QString &node, const QString &probe, const QVector<kube::Relation> &found) {
-        for (const kube::Relation &each : found) {
-            Fact &fact = m_relations.emplace_back();
-            fact.key = QLatin1String(each.key);
-            fact.subject = each.subject;
-            fact.value = each.value;
-            fact.source = {node, probe, each.object->ref.text(), each.object->line, each.object->line};
-        }
-    };
-    std::tie(m_objectSource, m_objects) = newestObjects(kObjectsProbe);
-    if (m_objects) {
-        const auto focus = kube::Ref::fromText(record(m_objectSource)->api.value_or(ApiSource()).focus);
-        add(m_objectSource, kObjectsProbe,
-            kube::relationsIn(*m_objects, focus.kind == u"Namespace" ? focus.name : focus.space));
+    const auto focus = kube::Ref::fromText(source.api.value_or(ApiSource()).focus);
+    const auto objects = m_reader.objectsIn(artifact, &ofNode,
+                                            isLive ? artifact.collectedAt.addMSecs(clockOffset(artifact.node))
+                                                   : m_case.createdAt,
+                                            isLive, focus.kind == u"Namespace" ? focus.name : focus.space);
+    if (artifact.probe == kObjectsProbe) {
+        m_objects = objects;
+        m_objectSource = artifact.node;
     }
-    if (const auto [node, objects] = newestObjects(kPreflightObjectsProbe); objects) {
-        add(node, kPreflightObjectsProbe, kube::risksIn(*objects));
-    }
-    for (const Fact &fact : std::as_const(m_relations)) {
-        m_facts[fact.source.node][fact.key].append(&fact);
+    for (const kube::Relation &each : objects->relations) {
+        Fact &fact = m_relations.emplace_back();
+        fact.key = QLatin1String(each.key);
+        fact.subject = each.subject;
+        const FactDeclaration *declared = m_knowledge.fact(fact.key);
+        fact.value = declared && declared->type == u"int" ? FactValue(each.value.toLongLong()) : each.value;
+        const kube::Object &object = *each.object;
+        const QString field =
+            object.ref.kind == u"List" ? QString() : QString(QLatin1String(", ") + QLatin1String(each.field));
+        fact.source = {artifact.node, artifact.probe, QString(object.ref.text() + field),
+                       object.line,   object.line,    each.quote()};
+        m_facts[artifact.node][fact.key].append(&fact);
     }
 }
 

@@ -49,7 +49,7 @@ public:
     /// The text this component's checks and causes may read.
     TenantText tenantTextFor(const QString &component) const;
     /// The API objects of the cluster; null if the case has none. Of several lists, the one read last.
-    const kube::Store *objects() const { return m_objects.get(); }
+    const kube::Store *objects() const { return m_objects ? &m_objects->store : nullptr; }
     /// The node that they were read on, or pasted for.
     const QString &objectSource() const { return m_objectSource; }
     const PodStates &pods() const { return *m_pods; }
@@ -105,9 +105,8 @@ private:
     void addNode(const QString &node, const QVector<std::shared_ptr<const ParsedArtifact>> &ofNode);
     void setClock(const QString &node);
     void findRepresentatives();
-    /// With the node that they were read on.
-    std::pair<QString, std::shared_ptr<const kube::Store>> newestObjects(const QString &probe) const;
-    void addObjects();
+    bool isSuperseded(const Artifact &objects) const;
+    void addObjects(const Artifact &artifact);
 
     const Case &m_case;
     const KnowledgeBase &m_knowledge;
@@ -127,9 +126,9 @@ private:
     QHash<QString, QSet<QString>> m_notNeeded;
     QHash<QString, qint64> m_now;
     QHash<QString, int> m_zone;
-    std::shared_ptr<const kube::Store> m_objects;
+    std::shared_ptr<const ParsedObjects> m_objects;
     QString m_objectSource;
-    QVector<Fact> m_relations; ///< between those objects
+    std::deque<Fact> m_relations; ///< between API objects
     std::unique_ptr<PodStates> m_pods;
 };
 

@@ -8,7 +8,6 @@
 #include "diagnose/facts/outputstatus.h"
 #include "diagnose/facts/patternfacts.h"
 #include "knowledge/syntaxes.h"
-#include "kube/store.h"
 #include "match/signaturepatterns.h"
 
 #include <QHash>
@@ -129,7 +128,7 @@ struct Entry {
     ParsedArtifact found; ///< pattern and signature matches: linear time for any input
     std::shared_ptr<const ParsedArtifact> whole; ///< guarded by Private::mutex; null: not known yet
     std::once_flag indexed;
-    std::shared_ptr<const kube::Store> objects;
+    std::shared_ptr<ParsedObjects> objects;
 };
 
 QString keyOf(const Artifact &artifact)
@@ -331,13 +330,18 @@ Reader::read(const QVector<Artifact> &artifacts,
     return parsedArtifacts;
 }
 
-std::shared_ptr<const kube::Store> Reader::objectsIn(const Artifact &artifact,
-                                                     const Distribution *distribution,
-                                                     const QDateTime &readAt, bool isLive) const
+std::shared_ptr<const ParsedObjects> Reader::objectsIn(const Artifact &artifact,
+                                                       const Distribution *distribution,
+                                                       const QDateTime &readAt, bool isLive,
+                                                       const QString &space) const
 {
     const std::shared_ptr<Entry> entry = d->entryOf(artifact, distribution);
-    std::call_once(entry->indexed,
-                   [&] { entry->objects = std::make_shared<kube::Store>(artifact.output, readAt, isLive); });
+    std::call_once(entry->indexed, [&] {
+        // A Store cannot be moved, and make_shared would have to.
+        entry->objects.reset(new ParsedObjects{kube::Store(artifact.output, readAt, isLive)});
+        entry->objects->relations =
+            kube::relationsIn(entry->objects->store, *kube::purposeOf(artifact.probe), space);
+    });
     return entry->objects;
 }
 

@@ -13,6 +13,7 @@
 #include "diagnose/facts/parserwatchdog.h"
 #include "diagnose/facts/provenance.h"
 #include "knowledge/knowledgebase.h"
+#include "kube/relations.h"
 #include "match/matcher.h"
 #include "sdk/parser.h"
 
@@ -25,10 +26,6 @@ class RE2;
 }
 
 namespace gordian {
-
-namespace kube {
-class Store;
-}
 
 /// One artifact's parsed content. Holds the artifact, sharing its bytes with the case.
 struct ParsedArtifact {
@@ -48,6 +45,12 @@ struct ParsedArtifact {
     const QVector<Hit> *hitsOf(qsizetype signature) const;
 };
 
+/// The API objects in one artifact.
+struct ParsedObjects {
+    kube::Store store;
+    QVector<kube::Relation> relations = {};
+};
+
 class Reader {
 public:
     Reader(const KnowledgeBase &knowledge, const std::vector<std::unique_ptr<Parser>> &parsers,
@@ -60,9 +63,11 @@ public:
     read(const QVector<Artifact> &artifacts,
          const std::function<const Distribution *(const QString &node)> &distributionOf,
          const QDeadlineTimer &timeout) const;
-    /// The API objects in an artifact that read() has seen. The other arguments are those of the Store.
-    std::shared_ptr<const kube::Store> objectsIn(const Artifact &artifact, const Distribution *distribution,
-                                                 const QDateTime &readAt, bool isLive) const;
+    /// For an artifact with API objects that read() has seen. `readAt` and `isLive` are arguments of the
+    /// Store, and `space` is one of kube::relationsIn().
+    std::shared_ptr<const ParsedObjects> objectsIn(const Artifact &artifact, const Distribution *distribution,
+                                                   const QDateTime &readAt, bool isLive,
+                                                   const QString &space) const;
     /// Evicts all other cached artifacts; called after evaluating a case.
     void keepOnly(const QVector<Artifact> &artifacts) const;
 

@@ -53,6 +53,7 @@ const QVector<ErrorMatch> &Dependencies::linesOn(const QString &node, ErrorPatte
 {
     constexpr qsizetype kMaxLines = 300; // each compiles a pattern
     const auto [entry, isNew] = m_lines.try_emplace({node, kind});
+    entry->second += isNew ? m_catalog.classifyFacts(node, kind) : QVector<ErrorMatch>();
     for (const ParsedArtifact *reading :
          isNew ? m_catalog.artifactsFor(node, kind) : QVector<const ParsedArtifact *>()) {
         QVector<ErrorMatch> found;

@@ -107,6 +107,24 @@ std::optional<ErrorMatch> ErrorCatalog::classifyProblem(const QString &problem, 
     return std::nullopt;
 }
 
+QVector<ErrorMatch> ErrorCatalog::classifyFacts(const QString &node, ErrorPattern::Kind kind) const
+{
+    QVector<ErrorMatch> all;
+    for (const ErrorPattern &pattern : m_facts.knowledge().errorPatterns()) {
+        const bool applies = pattern.kind == kind && !pattern.fact.isEmpty();
+        for (const Fact *fact : applies ? m_facts.facts(node, pattern.fact) : QVector<const Fact *>()) {
+            TailLine line{fact->source, {}, {}, {}};
+            line.record.message = displayValue(fact->value);
+            if (auto found = match(pattern, line, fact->subject.toStdString())) {
+                found->groups = {{QStringLiteral("object"), fact->subject},
+                                 {QStringLiteral("detail"), line.record.message}};
+                all.append(*found);
+            }
+        }
+    }
+    return all;
+}
+
 std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, ErrorPattern::Kind kind) const
 {
     using enum ErrorPattern::Kind;
@@ -114,6 +132,7 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
     const std::string text = line.record.message.toStdString();
     for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
         if ((errorPattern.kind == Symptom ? Reason : errorPattern.kind) != kind
+            || !errorPattern.fact.isEmpty()
             || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
             continue;
         }

@@ -46,6 +46,8 @@ public:
     /// The first pattern, by order, for this problem of API objects whose `line` matches the record's
     /// message.
     std::optional<ErrorMatch> classifyProblem(const QString &problem, const TailLine &line) const;
+    /// The node's facts for the patterns of that kind with a `fact`, if `line` matches their subject.
+    QVector<ErrorMatch> classifyFacts(const QString &node, ErrorPattern::Kind kind) const;
     /// The known error that a log line, an event or an object's status wraps.
     std::optional<ErrorMatch> innerError(const ErrorMatch &outerError) const;
     /// The node's outputs listed in `in` by error patterns of that kind.

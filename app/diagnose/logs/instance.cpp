@@ -156,7 +156,8 @@ QVector<ErrorMatch> Instance::failingObjects() const
     constexpr int kMaxSearches = 50;
     constexpr int kMaxWorkloads = 8;
     const auto detail = QStringLiteral("detail");
-    QVector<ErrorMatch> found;
+    QVector<ErrorMatch> found = m_catalog.classifyFacts(m_node, ErrorPattern::Kind::Stuck);
+    found.removeIf([&](const ErrorMatch &each) { return each.errorPattern->component != m_component.id; });
     int searches = 0;
     for (const ParsedArtifact *reading : m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Stuck)) {
         for (const TailLine &line : plainLinesOf(facts(), *reading, tenantText())) {

@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/text/join.h"
 #include "knowledge/syntaxes.h"
+#include "kube/kinds.h"
 #include "report/computedtext.h"
 
 #include <QRegularExpression>
@@ -178,8 +179,7 @@ QString CaseFormatter::placeOf(const Evidence &evidence) const
         const auto section = std::ranges::find(artifact->sections, source.section, &Section::name);
         line -= section == artifact->sections.cend() ? 0 : artifact->lineAt(section->offset) - 1;
     }
-    if ((source.probe == kObjectsProbe || source.probe == kPreflightObjectsProbe)
-        && !source.section.isEmpty()) {
+    if (kube::purposeOf(source.probe) && !source.section.isEmpty()) {
         where = source.section;
     } else if (line > 0) {
         where += QStringLiteral(", ") + say(QT_TRANSLATE_NOOP("report", "line %1")).arg(line);

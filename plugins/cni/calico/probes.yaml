@@ -1,6 +1,3 @@
-commands:
-  calico-relations: {run: !file relations.sh}
-
 probes:
   calico.node:
     component: calico-node
@@ -20,7 +17,10 @@ probes:
     when: *calico
     title: 'Calico resources'
     ask: 'kubectl get ippools.crd.projectcalico.org -o yaml'
-    run: !file resources.sh
+    run: |
+      {use:api-reader}
+      {use:calico-lists}
+    kilobytes: 4096
     privilege: root
     anyOf: [kubectl]
     seconds: 15
@@ -101,6 +101,7 @@ facts:
   calico.peer-error: {type: text, from: [calico.node], pattern: '^session (?P<value>\S+ [^E].*)'}
   calico.access: {type: text, from: [calico.access], pattern: '^access (?P<value>\S+)'}
   calico.server: {type: text, from: [calico.access], pattern: '^server (?P<value>\S+)'}
+  # app/kube finds these in the objects. Their patterns read the cases that 0.26 and earlier saved.
   calico.listed: {type: text, from: [calico.resources], pattern: '^listed (?P<value>\S+)'}
   calico.installation: {type: text, from: [calico.resources], pattern: '^installation (?P<value>\S+)'}
   calico.status: {type: text, from: [calico.resources], pattern: '^tigerastatus (?P<subject>\S+) (?P<value>\S+)'}

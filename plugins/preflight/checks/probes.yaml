@@ -175,7 +175,6 @@ facts:
     from: [preflight.services]
     pattern: '^config-version (?P<value>.+)'
     table: !file config-versions.txt
-  preflight.dns-forward: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns forward=(?P<value>.+)'}
   preflight.image: {type: text, from: [preflight.prerequisites], pattern: '^image (?P<subject>\S+) (?P<value>\S+)'}
   preflight.ignores-cgroup-v1: {type: text, from: [preflight.kubelet], section: generated, pattern: '^failCgroupV1: (?P<value>false)'}
 

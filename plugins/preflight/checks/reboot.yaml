@@ -216,7 +216,7 @@ checks:
     before: [reboot]
     title: 'Upstream DNS servers of new CoreDNS pods'
     outcomes:
-      - if: 'preflight.loopback-resolver exists and preflight.dns-forward contains /etc/resolv.conf on any node'
+      - if: 'preflight.loopback-resolver exists and coredns.forward contains /etc/resolv.conf on any node'
         failed: 'A new CoreDNS pod forwards queries to itself and exits: nameserver {preflight.loopback-resolver}'
       - if: 'preflight.boot-read exists'
         healthy: 'CoreDNS does not inherit a loopback resolver'

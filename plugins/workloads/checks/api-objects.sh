@@ -1,6 +1,11 @@
-[ -r "$ROOT{path.admin-kubeconfig}" ] || na no-admin-kubeconfig
+[ -r "$ROOT{path.admin-kubeconfig}" ] || [ -r "$ROOT{path.super-admin-kubeconfig}" ] || na no-admin-kubeconfig
+k={path.admin-kubeconfig}
 # Invalid cache directory, so nothing is written.
-get() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout=10s get "$@"; }
+get() { kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=10s get "$@"; }
+# super-admin.conf bypasses RBAC, so it still works when the binding of admin.conf is the fault.
+if [ -r "$ROOT{path.super-admin-kubeconfig}" ] && ! get --raw '/api/v1/nodes?limit=1' >/dev/null 2>&1; then
+  k={path.super-admin-kubeconfig}
+fi
 # Copies the allowed fields of each object in one page to a line of its own, so that nothing else leaves the node. It
 # reads the JSON from one quotation mark to the next. Its input begins with a section mark, and its standard error tells
 # how the page ends. Messages, and the lists and maps in metadata, spec and status, are printed before their object, as
@@ -61,11 +66,26 @@ allowed_fields() {
     }
     return substr(names, 2)
   }
+  # Only the plugins that decide where a query goes keep their arguments. Others can take credentials.
+  function corefile(text,   count, line, word, words, i, j, nesting, isShown, kept) {
+    gsub(/\\[tr]/, " ", text); count = split(text, line, /\\n/)
+    for (i = 1; i <= count; i++) {
+      sub(/#.*/, "", line[i]); gsub(/\\+"/, "", line[i]); words = split(line[i], word, " ")
+      if (nesting < 2 && words) isShown = !nesting ||
+        word[1] ~ /^(kubernetes|forward|hosts|template|rewrite|acl|bind|ready|health)$/
+      for (j = 1; j <= words; j++) {
+        if (isShown || word[j] ~ /^[{}]$/ || (j == 1 && nesting == 1)) kept = kept " " word[j]
+        nesting += (word[j] == "{") - (word[j] == "}")
+      }
+      if (words) kept = kept " \\n"
+    }
+    return kept
+  }
   function string(text) {
     if (!inValue) out = out "\"" (path in commands ? services(text) : "") "\""
     else if (path == " metadata continue") token = text
     else if (lastKey == "message") out = out part(lastKey, "\"" text "\"", mark)
-    else out = out "\"" text "\""
+    else out = out "\"" (lastKey == "Corefile" ? corefile(text) : text) "\""
   }
   BEGIN {
     summary["command"] = "waitsFor"; summary["args"] = "alsoWaitsFor"
@@ -102,8 +122,11 @@ list() {
     break
   done
   echo "{\"kind\":\"$1List\",\"complete\":$complete}"
+  $complete && return
+  # A custom resource may not be installed.
+  case $2 in /apis/*.*/*) case $(get --raw "$2" 2>&1 >/dev/null) in *'(NotFound)'*) return ;; esac ;; esac
   # If not even the nodes can be listed, the other requests would only time out too.
-  $complete || incomplete failed "$1" || [ "$1" != Node ] || exit 1
+  incomplete failed "$1" || [ "$1" != Node ] || exit 1
 }
 # The server formats this table, so it sends no data.
 names() {

@@ -4,8 +4,8 @@ probes:
     suggest: false
     writer: tenant
     wave: 2
-    title: 'RBAC, admission and scheduling objects'
-    ask: kubectl get clusterrolebindings,limitranges,validatingwebhookconfigurations -A
+    title: 'Admission and scheduling objects'
+    ask: kubectl get limitranges,validatingwebhookconfigurations -A
     run: !file policies.sh
     anyOf: [kubectl]
     privilege: root
@@ -13,3 +13,26 @@ probes:
     kilobytes: 128
     syntax: text
     when: kubelet.unit-active is active and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
+
+  workloads.add-ons:
+    component: workloads
+    suggest: false
+    writer: control-plane
+    wave: 2
+    title: Default roles and the objects of cluster DNS
+    ask: kubectl -n kube-system get clusterrolebindings,serviceaccounts,services,deployments,daemonsets
+    run: |
+      {use:api-reader}
+      {use:add-on-lists}
+    anyOf: [kubectl]
+    privilege: root
+    seconds: 10
+    kilobytes: 2048
+    syntax: text
+    when: kubelet.unit-active is active and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
+
+# The patterns of the facts from workloads.add-ons read the cases that 0.26 and earlier saved.
+facts:
+  workloads.unbound-user: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- (?P<subject>ClusterRoleBinding \S+) unbound (?P<value>\S+)'}
+  workloads.altered-role: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- (?P<subject>ClusterRole \S+) altered (?P<value>\S+)'}
+  workloads.missing-account: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- (?P<subject>ServiceAccount \S+) missing (?P<value>\S+)'}

@@ -340,10 +340,12 @@ texts:
     ru: Объекты API, ожидающие обработки, и время ожидания
   - en: Pod status from the API
     ru: Состояние подов по данным API
-  - en: RBAC, admission and scheduling objects
-    ru: Объекты RBAC, admission и планирования
-  - en: '{object} is missing or no longer includes {user}'
-    ru: '{object} отсутствует или больше не включает {user}'
+  - en: 'Admission and scheduling objects'
+    ru: 'Объекты допуска и планирования'
+  - en: 'Default roles and the objects of cluster DNS'
+    ru: 'Стандартные роли и объекты кластерного DNS'
+  - en: '{object} is missing or no longer includes {detail}'
+    ru: '{object} отсутствует или больше не включает {detail}'
   - en: The API server authenticates the client, but RBAC grants it no permissions.
     ru: API-сервер аутентифицирует клиента, но RBAC не даёт ему прав.
   - en: >-
@@ -351,8 +353,8 @@ texts:
     ru: >-
       Пересоздайте привязку роли; если admin.conf отклоняется, используйте super-admin.conf. Перезапуск API-сервера
       восстанавливает привязки system:*.
-  - en: '{object} was edited or deleted and no longer grants a permission that {user} needs'
-    ru: Объект {object} изменён или удалён, поэтому у {user} нет нужного разрешения
+  - en: '{object} was edited or deleted and no longer grants a permission that {detail} needs'
+    ru: Объект {object} изменён или удалён, поэтому у {detail} нет нужного разрешения
   - en: >-
       Restore the ClusterRole rules. The API server does this at startup, unless the role has the annotation
       rbac.authorization.kubernetes.io/autoupdate=false.
@@ -389,8 +391,8 @@ texts:
     ru: 'Слишком низкий лимит подов у kubelet на {node}: {object}'
   - en: Raise maxPods or podsPerCore and restart the kubelet.
     ru: Увеличьте maxPods или podsPerCore и перезапустите kubelet.
-  - en: The Corefile in {object} has no {plugin} plugin on probe port {port}
-    ru: В Corefile из {object} нет плагина {plugin} на порту {port}, к которому обращается проба
+  - en: The Corefile in ConfigMap kube-system/coredns has no {object} plugin on probe port {detail}
+    ru: В Corefile из ConfigMap kube-system/coredns нет плагина {object} на порту {detail}, к которому обращается проба
   - en: Add the missing plugin to the Corefile.
     ru: Добавьте недостающий плагин в Corefile.
   - en: 'The scheduler profile in {object} rejects the pod'
@@ -692,8 +694,8 @@ texts:
       Под {object} завис в Init: init-контейнер без "restartPolicy: Always" не завершается
   - en: 'Read the init container log. If it is a sidecar, set restartPolicy: Always.'
     ru: 'Прочитайте лог init-контейнера. Если это sidecar, задайте restartPolicy: Always.'
-  - en: Service {object} does not route to the DNS pods
-    ru: Service {object} не направляет трафик на поды DNS
+  - en: Service kube-system/kube-dns does not route to the DNS pods
+    ru: Service kube-system/kube-dns не направляет трафик на поды DNS
   - en: CoreDNS can be Ready and still receive no queries.
     ru: CoreDNS может быть в состоянии Ready, но не получать запросов.
   - en: Compare the Service's selector and ports with the labels and ports of the CoreDNS pods.
@@ -752,12 +754,12 @@ texts:
     ru: 'ValidatingAdmissionPolicy {name} отклоняет запрос с параметрами из {object}'
   - en: 'Edit the object that the binding''s paramRef points to, or change the request to comply with the policy.'
     ru: 'Измените объект, на который указывает paramRef в привязке, или приведите запрос в соответствие с политикой.'
-  - en: 'The Corefile in ConfigMap {object} does not serve cluster names'
-    ru: 'Corefile в ConfigMap {object} не обслуживает имена кластера'
+  - en: 'The Corefile in ConfigMap kube-system/coredns does not serve cluster names'
+    ru: 'Corefile в ConfigMap kube-system/coredns не обслуживает имена кластера'
   - en: 'Correct the server block in the Corefile.'
     ru: 'Исправьте блок сервера в Corefile.'
-  - en: '{object} does not exist, so the API server rejects the token of {user}'
-    ru: '{object} не существует, поэтому API-сервер отклоняет токен {user}'
+  - en: '{object} does not exist, so the API server rejects the token of {detail}'
+    ru: '{object} не существует, поэтому API-сервер отклоняет токен {detail}'
   - en: 'Recreate the ServiceAccount, then restart its pods.'
     ru: 'Создайте ServiceAccount заново и перезапустите его поды.'
   - en: 'Restore the bindings with kubeadm init phase bootstrap-token.'
@@ -1406,3 +1408,7 @@ texts:
     ru: 'Исправьте адрес или удалите EndpointSlice и задайте сервису селектор.'
   - en: 'Start {machine} if you can. Otherwise, make sure that it is powered off, then mark it as out of service.'
     ru: 'Запустите {machine}, если это возможно. Иначе убедитесь, что узел выключен, и пометьте его как выведенный из эксплуатации.'
+  - en: "{machine} does not respond, and is probably out of memory; {object} started there last, without a memory limit"
+    ru: "{machine} не отвечает: вероятно, закончилась память; последним там запущен {object}, без лимита памяти"
+  - en: "Its kernel accepts connections, but neither sshd nor the kubelet answers. A saturated disk looks the same."
+    ru: "Ядро узла принимает соединения, но ни sshd, ни kubelet не отвечают. Перегруженный диск выглядит так же."

@@ -282,14 +282,19 @@ FuzzTarget apiObjects()
         kube::analyze(kube::Store(extractor.objects()));
         const kube::Store saved(text);
         kube::analyze(saved);
-        kube::relationsIn(saved, {});
-        kube::linesFromNode(text, kube::Purpose::Diagnosis);
+        for (const kube::Collection &each : kube::collections()) {
+            for (const kube::Relation &relation : kube::relationsIn(saved, each.purpose)) {
+                relation.quote();
+            }
+            kube::linesFromNode(text, each.purpose);
+        }
         kube::Risks risks;
         kube::addRestartRisks(saved, risks);
         kube::addDrainRisks(saved, risks);
     };
     QVector<QByteArray> seeds;
-    for (const char *name : {"lab.jsonl", "nodes.yaml", "pods.yaml"}) {
+    for (const char *name :
+         {"lab.jsonl", "nodes.yaml", "pods.yaml", "described.txt", "tables.txt", "add-ons.jsonl"}) {
         QFile file(inSources("tests/data/objects/") + QLatin1String(name));
         seeds.append(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray());
     }

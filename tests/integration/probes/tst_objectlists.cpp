@@ -28,6 +28,9 @@ private slots:
     void aListThatDoesNotEndIsIncomplete_data();
     void aListThatDoesNotEndIsIncomplete();
     void aPreflightCheckKeepsKeysAndNames();
+    void addOnsKeepNoCredentialsOrPeople_data() { addShells(); }
+    void addOnsKeepNoCredentialsOrPeople();
+    void aResourceThatIsNotInstalledIsNoOmission();
     void aLostLineMakesItsListIncomplete();
     void partsCannotExhaustMemory();
 
@@ -118,7 +121,7 @@ void TestObjectLists::aPreflightCheckKeepsKeysAndNames()
     const Artifact artifact = read(page("/pods?*", podNamed("a")) + page("/configmaps?*", map)
                                        + page("/endpoints?*", {{"metadata", names}, {"subsets", subsets}})
                                        + "*'get secrets'*) echo 'shop db Opaque 1 5d' ;;\n",
-                                   kPreflightObjectsProbe);
+                                   QLatin1String("preflight.api-objects"));
     const kube::Store store(artifact.output);
     QCOMPARE(store.unfinishedLists(), QStringList());
     QVERIFY2(!artifact.output.contains("PLANTED")
@@ -131,6 +134,38 @@ void TestObjectLists::aPreflightCheckKeepsKeysAndNames()
     QCOMPARE(field("ConfigMap", "data"), R"({"a.conf":{},"password":{}})");
     QCOMPARE(field("Endpoints", "subsets"), compactJson(subsets));
     QCOMPARE(field("Secret", "metadata"), compactJson(names));
+}
+
+void TestObjectLists::addOnsKeepNoCredentialsOrPeople()
+{
+    const Json map{{"metadata", {{"name", "coredns"}, {"namespace", "kube-system"}}},
+                   {"data",
+                    {{"other", "PLANTED"},
+                     {"Corefile",
+                      ".:53 {\n\troute53 \"PLANTED\" {\n forward PLANTED\n PLANTED\n}\n"
+                      "forward . 192.0.2.1 # PLANTED\n}\n"}}}};
+    const Json binding = parseJson(R"({"metadata": {"name": "system:a"},
+        "subjects": [{"name": "PLANTED"}, {"name": "system:nodes"}]})")
+                             .value();
+    const Artifact artifact =
+        read(page("/configmaps?*", map) + page("/clusterrolebindings?*", binding)
+                 + page("/services?*", {{"metadata", {{"name", "a"}, {"namespace", "PLANTED"}}}}),
+             u"workloads.add-ons"_s, shellOfRow());
+    QVERIFY2(!artifact.output.contains("PLANTED") && artifact.output.contains("system:nodes")
+                 && artifact.output.contains(
+                     R"(" .:53 { \n route53 { \n \n \n } \n forward . 192.0.2.1 \n } \n")"),
+             artifact.output.constData());
+    QCOMPARE(kube::Store(artifact.output).unfinishedLists(), QStringList());
+}
+
+void TestObjectLists::aResourceThatIsNotInstalledIsNoOmission()
+{
+    const QByteArray refusal = "*tigera*) echo 'Error from server (NotFound)' >&2; exit 1 ;;\n";
+    const Artifact artifact = read(refusal, u"calico.resources"_s);
+    QVERIFY(artifact.omissions.isEmpty() && !kube::Store(artifact.output).completeList(u"Installation"_s));
+    QCOMPARE(
+        read(QByteArray(refusal).replace("NotFound", "Forbidden"), u"calico.resources"_s).omissions.size(),
+        2);
 }
 
 void TestObjectLists::aLostLineMakesItsListIncomplete()

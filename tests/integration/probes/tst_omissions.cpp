@@ -140,7 +140,6 @@ void TestOmissions::aForbiddenListIsDeclared_data()
     row("workloads.pods", "pods");
     row("workloads.events", "events");
     row("workloads.policies", "limitranges");
-    row("calico.resources", "ippools");
     row("cni.flannel-leases", "nodes");
     for (const char *resource :
          {"nodes", "apiservices", "cluster-info", "secrets", "webhookconfigurations"}) {

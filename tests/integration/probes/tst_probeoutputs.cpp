@@ -37,10 +37,6 @@ private slots:
     void crictlReportsTheMembersOfADegradedEtcd();
     void firewalldOpensThePortsOfIncludedServices();
     void unreadableEtcdDataIsNotAbsent();
-    void findsOtherPodsBehindTheDnsService();
-    void findsCorefileBlocksThatHideClusterNames_data();
-    void findsCorefileBlocksThatHideClusterNames();
-    void findsCorefileLinesThatOverrideServices();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id, ShellSetup setup = plainShell()) const
@@ -253,78 +249,6 @@ void TestProbeOutputs::unreadableEtcdDataIsNotAbsent()
     const QByteArray output = answer(node, "etcd.manifest", setup);
     QVERIFY(QFile::setPermissions(data, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
     QVERIFY2(output.contains("absent /etc/etcd.env") && !output.contains("/member"), output.constData());
-}
-
-void TestProbeOutputs::findsOtherPodsBehindTheDnsService()
-{
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n"));
-    QVERIFY(node.putProgram(QStringLiteral("kubectl"),
-                            "case $* in *' -A '*) exit ;; esac; echo 'has 53 dns\n"
-                            "dns -\nresolver - kube-system/kube-dns 10.96.0.10 53\nwants selector app=dns\n"
-                            "pods Deployment coredns app=dns 53\n"
-                            "pods Deployment exporter app=dns 9100\n"
-                            "pods Deployment web app=web 80'\n"));
-    const QByteArray output = answer(node, "workloads.policies");
-    QVERIFY2(output.contains("also matches Deployment exporter"), output.constData());
-    QCOMPARE(output.count("also matches"), 1);
-}
-
-void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
-{
-    QTest::addColumn<QByteArray>("corefile");
-    QTest::addColumn<bool>("hides");
-    const QByteArray root = ".:53 {;kubernetes cluster.local;forward . /etc/resolv.conf;";
-    QTest::newRow("default") << root + "};" << false;
-    QTest::newRow("hosts") << root + "hosts {;192.0.2.1 db;};};" << true;
-    QTest::newRow("hosts with fallthrough") << root + "hosts {;192.0.2.1 db;fallthrough;};};" << false;
-    QTest::newRow("stub zone above the cluster domain")
-        << root + "};local:53 {;forward . 192.0.2.1;};" << true;
-    QTest::newRow("stub zone beside it") << root + "};corp.local:53 {;forward . 192.0.2.1;};" << false;
-    const QByteArray custom = ".:53 {;kubernetes k8s.example;forward . /etc/resolv.conf;};";
-    QTest::newRow("stub zone above a custom domain") << custom + "example {;forward . 192.0.2.1;};" << true;
-    QTest::newRow("stub zone beside a custom domain") << custom + "local {;forward . 192.0.2.1;};" << false;
-    QTest::newRow("stub zone and a rewrite")
-        << root + "rewrite name a.example b.example;};local {;forward . 192.0.2.1;};" << true;
-    QTest::newRow("stub zone above one of two domains")
-        << QByteArray(".:53 {;kubernetes cluster.local. k8s.example;};local {;forward . 192.0.2.1;};")
-        << true;
-    QTest::newRow("rewrite of cluster names") << root + "rewrite name suffix .local. .example.;};" << true;
-    QTest::newRow("rewrite block") << root + "rewrite stop {;name regex (.*)\\\\.local {1}.example;};};"
-                                   << true;
-    QTest::newRow("rewrite to cluster names")
-        << root + "rewrite name suffix .example .default.svc.cluster.local;};" << false;
-    QTest::newRow("block for another zone")
-        << QByteArray("corp.test:53 {;kubernetes cluster.local;};") << true;
-    QTest::newRow("block for a custom domain") << QByteArray("k8s.test:53 {;kubernetes k8s.test;};") << false;
-    QTest::newRow("own block for the cluster domain")
-        << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
-}
-
-void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames()
-{
-    QFETCH(QByteArray, corefile);
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\nhas 53 dns\n"
-                      "corefile 2026-01-01T00:00:00Z \""
-                      + corefile.replace(';', "\\n") + "\"\n"));
-    const QByteArray output = answer(node, "workloads.policies");
-    QVERIFY2(output.contains("coredns lacks ready"), output.constData());
-    QTEST(output.contains(" hides="), "hides");
-}
-
-void TestProbeOutputs::findsCorefileLinesThatOverrideServices()
-{
-    QByteArray corefile =
-        ".:53 {;rewrite name blog.example www.blog.svc.cluster.local;"
-        "hosts {;192.0.2.1 web.shop.svc.cluster.local;fallthrough;};kubernetes cluster.local;};";
-    test::FakeNode node;
-    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\nhas 53 dns\n"
-                      "corefile 2026-01-01T00:00:00Z \""
-                      + corefile.replace(';', "\\n") + "\"\n"));
-    const QByteArray output = answer(node, "workloads.policies");
-    QVERIFY2(output.contains("overrides=shop hosts entry 192.0.2.1 web.shop"), output.constData());
-    QCOMPARE(output.count("overrides="), 1);
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)

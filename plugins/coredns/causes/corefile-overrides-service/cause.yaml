@@ -23,6 +23,6 @@ steps:
 sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
 
 facts:
-  coredns.override: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns overrides=(?P<subject>\S+) (?P<value>.+)'}
-  coredns.overridden-namespace: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns overrides=(?P<subject>(?P<value>\S+))'}
+  coredns.override: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- ConfigMap kube-system/coredns overrides=(?P<subject>\S+) (?P<value>.+)'}
+  coredns.overridden-namespace: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- ConfigMap kube-system/coredns overrides=(?P<subject>(?P<value>\S+))'}
   coredns.unresolved-namespace: {type: text, from: [connectivity.results], pattern: '^failed service-name .* → (?P<subject>(?P<value>[-a-z0-9]+))/.*bad-answer'}

@@ -18,7 +18,7 @@ sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-namese
 
 facts:
   kubelet.dns-address: {type: text, from: [kubelet.config], pattern: '^clusterDNS:[\s\["\x27-]+(?P<value>\d+\.[\d.]+)'}
-  coredns.address: {type: text, from: [workloads.policies], pattern: '^- Service kube-system/\S+ clusterIP=(?P<value>[\d.]+)$'}
+  coredns.address: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- Service kube-system/\S+ clusterIP=(?P<value>[\d.]+)$'}
   kubelet.dns-flag: {type: text, from: [kubelet.flags, kubelet.process], pattern: '(?P<value>--cluster-(?:dns|domain))\b'}
   workloads.pod-resolver: {type: text, from: [connectivity.endpoints], pattern: '^pod-resolver (?P<value>\S+) (?P<subject>\S+)'}
   # A node-local cache. The stub of systemd-resolved is out of the reach of pods.

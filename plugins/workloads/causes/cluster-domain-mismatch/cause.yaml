@@ -18,7 +18,7 @@ sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-namese
 
 facts:
   kubelet.dns-domain: {type: text, from: [kubelet.config], pattern: '^clusterDomain: *["\x27]?(?P<value>[\w.-]*\w)'}
-  coredns.zone: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns zone=(?P<value>\S+)$'}
+  coredns.zone: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- ConfigMap kube-system/coredns zone=(?P<value>\S+)$'}
 
 checks:
   workloads.cluster-domain:
