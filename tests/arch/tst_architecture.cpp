@@ -59,7 +59,7 @@ const DependencyMap &appDependencies()
              "core sdk guard transport collect knowledge diagnose fix inventory casefile drawing report "
              "anonymize pluginhost demo overview network kube")},
         {QStringLiteral("assistant"),
-         moduleSet("core guard knowledge diagnose fix casefile report anonymize session network")},
+         moduleSet("core guard knowledge diagnose fix casefile report anonymize session network kube")},
         {QStringLiteral("cli"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile drawing "
                    "report anonymize pluginhost demo overview session network assistant")},
