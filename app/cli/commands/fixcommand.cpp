@@ -61,7 +61,7 @@ void FixCommand::connectFixRunner()
                 CliText::tr("Progress is saved. Check the state of the fix, then resume or roll back:\n"
                             "  gordianctl fix resume %1\n"
                             "  gordianctl fix rollback %1")
-                    .arg(m_plan.id));
+                    .arg(fixRunWords(m_arguments, m_plan.id)));
         }
         end(ExitCode::NothingDiagnosed);
     });
@@ -242,7 +242,7 @@ void FixCommand::askToPassPointOfNoReturn()
     if (typed != terms.confirmation || !m_fixRunner.resume(m_plan.id, FixRunner::Way::Proceed, typed)) {
         m_terminal.say(CliText::tr("The recovery is paused. Continue or roll back:\n  gordianctl fix resume "
                                    "%1 --confirm %2\n  gordianctl fix rollback %1")
-                           .arg(m_plan.id, terms.confirmation));
+                           .arg(fixRunWords(m_arguments, m_plan.id), terms.confirmation));
         end(withReports(ExitCode::Warnings));
     }
 }
@@ -386,7 +386,7 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
         m_terminal.say(CliText::tr("The fix is incomplete. Resume or roll back:\n"
                                    "  gordianctl fix resume %1\n"
                                    "  gordianctl fix rollback %1")
-                           .arg(m_plan.id));
+                           .arg(fixRunWords(m_arguments, m_plan.id)));
     }
     if (isOver && m_plan.isRecovery()) {
         m_terminal.say(CliText::tr("Backups on each node: %1").arg(m_fixRunner.backupDirectory(m_plan.id)));
@@ -400,7 +400,8 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
         }
     } else if (how.state == FixRunState::Applied && m_arguments.fixVerb == FixVerb::Apply) {
         if (!m_arguments.demo) { // the demo ends on exit
-            m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1").arg(m_plan.id));
+            m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1")
+                               .arg(fixRunWords(m_arguments, m_plan.id)));
         }
         constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
         m_symptomsDeadline =

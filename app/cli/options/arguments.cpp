@@ -17,6 +17,20 @@ QString fixCommandLine(const Arguments &arguments, const QString &verb, const QS
                      + arguments.connectionWords + QStringList{QStringLiteral("--fix"), id});
 }
 
+QString fixRunWords(const Arguments &arguments, const QString &id)
+{
+    QStringList words{id};
+    const auto add = [&](const char *option, const QString &file) {
+        words += file.isEmpty() ? QStringList() : QStringList{QLatin1String(option), file};
+    };
+    for (const QString &file : arguments.identityFiles) {
+        add("--identity", file);
+    }
+    add("--known-hosts", arguments.knownHostsFile);
+    add("--ssh-config", arguments.sshConfigFile);
+    return shellLine(words);
+}
+
 SshSettings sshSettings(const Arguments &arguments)
 {
     SshSettings settings;

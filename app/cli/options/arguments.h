@@ -150,5 +150,7 @@ struct Arguments {
 SshSettings sshSettings(const Arguments &arguments);
 /// The shell command `gordianctl fix VERB` for this fix, with the same nodes and connection options.
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id);
+/// The ID of a run and the SSH files that were given, as shell words for `fix resume` and `fix rollback`.
+QString fixRunWords(const Arguments &arguments, const QString &id);
 
 } // namespace gordian
