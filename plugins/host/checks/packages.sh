@@ -26,6 +26,15 @@ rows upgraded "$(awk -v w=" $w " '
   }
   END { for (i = k > 12 ? k - 11 : 1; i <= k; i++) if (at[i] > NR - 4000) print said[i] }' \
   "$ROOT/var/log/dpkg.log" 2>/dev/null)"
+section needed
+# After a failed mount, the kubelet removes the mount point, but not the directory of its plugin.
+[ -e "$ROOT/sbin/mount.nfs" ] || for plugin in "$ROOT{path.kubelet}"/pods/*/volumes/kubernetes.io~nfs; do
+  [ -d "$plugin" ] || continue
+  for each in "$plugin"/*; do [ -d "$each" ] && continue 2; done
+  echo 'missing mount.nfs, which the NFS volume of a pod needs'
+  for each in apt-get dnf zypper; do [ ! -e "$ROOT/usr/bin/$each" ] || { echo "installer $each"; break; }; done
+  break
+done
 section automatic
 grep -q '^APT::Periodic::Unattended-Upgrade "1"' "$ROOT"/etc/apt/apt.conf.d/* 2>/dev/null &&
   grep -q -E '^ *"[^"]*(pkgs\.k8s\.io|apt\.kubernetes\.io|isv:kubernetes|origin=Kubernetes|origin=\*)' \

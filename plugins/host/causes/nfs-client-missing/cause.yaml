@@ -7,11 +7,11 @@ messages:
   - 'mount: bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program'
 why: The kubelet mounts an NFS volume with the programs of the node, so every node that can get such a pod needs the client.
 impact: Pods with NFS volumes stay in ContainerCreating on the node.
-diagnosis: The kubelet has tried to mount an NFS volume of a pod that still exists, and mount.nfs is missing.
+diagnosis: The kubelet has tried to mount the NFS volume of a pod, and mount.nfs is missing.
 proof: host.missing-storage-client is mount.nfs
 prior: 0.2
 explains: [workloads]
-decidedBy: [host.storage-clients]
+decidedBy: [host.packages]
 steps:
   - text: Install the NFS client. The kubelet retries the mount within two minutes.
     command: apt-get install nfs-common || dnf install nfs-utils || zypper install nfs-client
@@ -21,16 +21,5 @@ sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/120
 
 facts:
-  host.missing-storage-client: {type: text, from: [host.storage-clients], pattern: '^missing (?P<value>\S+)'}
-  host.package-installer: {type: text, from: [host.storage-clients], pattern: '^packages (?P<value>\S+)'}
-
-probes:
-  host.storage-clients:
-    component: host
-    writer: root
-    title: Storage clients that pods need
-    ask: ls /sbin/mount.nfs
-    suggest: false
-    run: !file storage-clients.sh
-    privilege: root
-    kilobytes: 4
+  host.missing-storage-client: {type: text, from: [host.packages], pattern: '^missing (?P<value>\S+)'}
+  host.package-installer: {type: text, from: [host.packages], pattern: '^installer (?P<value>\S+)'}
