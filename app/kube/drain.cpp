@@ -29,9 +29,7 @@ Resources needsOf(const Object &pod)
 
 double capacityOf(const Object &node, const QString &resource)
 {
-    return resource.startsWith(u"hostPort ")
-        ? 1
-        : quantityOf(valueAt(at(node.json(), "status.allocatable"), resource.toStdString()));
+    return resource.startsWith(u"hostPort ") ? 1 : quantityOf(allocatable(node, resource));
 }
 
 /// The clients of an add-on, such as Typha, find it through the API.
@@ -44,7 +42,7 @@ QStringList publishedPortsOf(const Object &pod)
 /// Drains one node at a time, and places each pod on the first node that takes it.
 class Drain {
 public:
-    Drain(const Store &store, Risks &risks);
+    Drain(const Store &store, const QVector<StrictWebhook> &webhooks, Risks &risks);
     void addNode(const Object &node);
 
 private:
@@ -68,11 +66,11 @@ private:
     QHash<const Object *, int> m_spent; ///< of a budget
 };
 
-Drain::Drain(const Store &store, Risks &risks)
+Drain::Drain(const Store &store, const QVector<StrictWebhook> &webhooks, Risks &risks)
     : m_store(store),
       m_risks(risks),
       m_nodes(store.all(u"Node"_s)),
-      m_webhooks(strictWebhooks(store))
+      m_webhooks(webhooks)
 {
     for (const Object *pod : store.all(u"Pod"_s)) {
         if (!isRunning(*pod)) {
@@ -146,9 +144,7 @@ QString Drain::oversizedResource(const Resources &needs) const
 {
     for (auto need = needs.cbegin(); need != needs.cend(); ++need) {
         const auto hasIt = [&](const Object *node) { return capacityOf(*node, need.key()) >= *need; };
-        const auto reportsIt = [&](const Object *node) {
-            return at(node->json(), "status.allocatable").contains(need.key().toStdString());
-        };
+        const auto reportsIt = [&](const Object *node) { return !allocatable(*node, need.key()).is_null(); };
         if (std::ranges::none_of(m_nodes, hasIt) && std::ranges::any_of(m_nodes, reportsIt)) {
             return need.key();
         }
@@ -159,7 +155,6 @@ QString Drain::oversizedResource(const Resources &needs) const
 /// What is short if none of the nodes takes it.
 QString Drain::place(const Object &pod, const Objects &nodes)
 {
-    constexpr double kRounding = 1e-4;
     const Resources needs = needsOf(pod);
     QString lacking;
     for (const Object *node : nodes) {
@@ -251,7 +246,7 @@ void addLastReplicas(const Store &store, Risks &risks)
     }
 }
 
-void addServices(const Store &store, Risks &risks)
+void addServices(const Store &store, const QVector<StrictWebhook> &webhooks, Risks &risks)
 {
     for (const Object *service : store.all(u"Service"_s)) {
         const Json &spec = valueAt(service->json(), "spec");
@@ -273,7 +268,7 @@ void addServices(const Store &store, Risks &risks)
             risks.add("preflight.local-service", node, service->ref.path(), *service);
         }
     }
-    for (const StrictWebhook &each : strictWebhooks(store)) {
+    for (const StrictWebhook &each : webhooks) {
         const Object *service = store.find(each.service);
         const bool isExternal = service && !textOf(service->json(), "spec.externalName").isEmpty();
         if (each.backends.isEmpty() && !isExternal
@@ -332,12 +327,13 @@ void addControllers(const Store &store, Risks &risks)
 
 void addDrainRisks(const Store &store, Risks &risks)
 {
-    Drain drain(store, risks);
+    const QVector<StrictWebhook> webhooks = strictWebhooks(store);
+    Drain drain(store, webhooks, risks);
     for (const Object *node : store.all(u"Node"_s)) {
         drain.addNode(*node);
     }
     addLastReplicas(store, risks);
-    addServices(store, risks);
+    addServices(store, webhooks, risks);
     addControllers(store, risks);
 }
 

@@ -21,9 +21,15 @@ constexpr auto kNodeAffinity = "spec.affinity.nodeAffinity.requiredDuringSchedul
 // A cordon ends; a full node was open to the pod; a taint reserves a node for others.
 enum Distance { Cordoned = 2, Full = 3, Unhealthy = 4, Reserved = 5, ControlPlane = 20 };
 
-const Json &allocatable(const Object &node, const QString &resource)
+/// Those that keep a pod with these tolerations off the node, other than that of a cordon.
+Json::array_t untoleratedTaints(const Object &node, const Json::array_t &tolerations)
 {
-    return valueAt(at(node.json(), "status.allocatable"), resource.toStdString());
+    Json::array_t taints = listOf(node.json(), "spec.taints");
+    std::erase_if(taints, [&](const Json &each) {
+        return textAt(each, "effect") == u"PreferNoSchedule"
+            || textAt(each, "key") == u"node.kubernetes.io/unschedulable" || tolerates(tolerations, each);
+    });
+    return taints;
 }
 
 /// Of the container that asks for the most.
@@ -48,6 +54,11 @@ Problem requestProblem(ProblemType type, const Store &store, const Object &pod, 
 }
 
 } // namespace
+
+const Json &allocatable(const Object &node, const QString &resource)
+{
+    return valueAt(at(node.json(), "status.allocatable"), resource.toStdString());
+}
 
 /// https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers
 Resources requestsOf(const Json &pod)
@@ -88,10 +99,8 @@ QStringList hostPortsOf(const Json &pod)
 
 QString lastingTaint(const Object &node, const Json::array_t &tolerations)
 {
-    for (const Json &taint : listOf(node.json(), "spec.taints")) {
-        const QString key = textAt(taint, "key");
-        if (textAt(taint, "effect") != u"PreferNoSchedule" && key != u"node.kubernetes.io/unschedulable"
-            && key != u"ToBeDeletedByClusterAutoscaler" && !tolerates(tolerations, taint)) {
+    for (const Json &taint : untoleratedTaints(node, tolerations)) {
+        if (const QString key = textAt(taint, "key"); key != u"ToBeDeletedByClusterAutoscaler") {
             return key;
         }
     }
@@ -202,13 +211,8 @@ QVector<Placement::Obstacle> Placement::taintsOn(const Object &node, const Objec
 {
     using enum ProblemType;
     QVector<Obstacle> found;
-    for (const Json &taint : listOf(node.json(), "spec.taints")) {
+    for (const Json &taint : untoleratedTaints(node, listOf(pod.json(), "spec.tolerations"))) {
         const QString key = textAt(taint, "key");
-        if (textAt(taint, "effect") == u"PreferNoSchedule"
-            || tolerates(listOf(pod.json(), "spec.tolerations"), taint)
-            || key == u"node.kubernetes.io/unschedulable") {
-            continue;
-        }
         const bool isControlPlane =
             key == u"node-role.kubernetes.io/control-plane" || key == u"node-role.kubernetes.io/master";
         // Kubernetes, a network add-on or an autoscaler sets these, and removes them when it is time.
@@ -261,8 +265,7 @@ QVector<Placement::Obstacle> Placement::shortagesOn(const Object &node, const Ob
     const Resources requests = requestsOf(pod.json());
     for (const auto &[resource, amount] : requests.asKeyValueRange()) {
         const double free = quantityOf(allocatable(node, resource)) - usage.requested.value(resource);
-        // The API's smallest unit is a thousandth; sums of doubles are off by far less.
-        if (constexpr double kRounding = 1e-4; amount <= 0 || amount <= free + kRounding) {
+        if (amount <= 0 || amount <= free + kRounding) {
             continue;
         }
         const bool isCount = resource == u"pods";

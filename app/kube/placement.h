@@ -11,6 +11,11 @@ namespace gordian::kube {
 
 using Resources = QMap<QString, double>; ///< in the units of quantityOf()
 
+/// The API's smallest unit is a thousandth; sums of doubles are off by far less.
+inline constexpr double kRounding = 1e-4;
+
+/// Null if the node has none of it.
+const nlohmann::json &allocatable(const Object &node, const QString &resource);
 /// What the pod takes of a node, including one of its "pods".
 Resources requestsOf(const nlohmann::json &pod);
 /// "PORT/PROTOCOL"
