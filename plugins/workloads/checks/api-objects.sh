@@ -67,15 +67,18 @@ allowed_fields() {
     return substr(names, 2)
   }
   # Only the plugins that decide where a query goes keep their arguments. Others can take credentials.
-  function corefile(text,   count, line, word, words, i, j, nesting, isShown, kept) {
+  function corefile(text,   count, line, word, words, i, j, nesting, plugin, isFirst, isShown, kept) {
     gsub(/\\[tr]/, " ", text); count = split(text, line, /\\n/)
     for (i = 1; i <= count; i++) {
-      sub(/#.*/, "", line[i]); gsub(/\\+"/, "", line[i]); words = split(line[i], word, " ")
-      if (nesting < 2 && words) isShown = !nesting ||
-        word[1] ~ /^(kubernetes|forward|hosts|template|rewrite|acl|bind|ready|health)$/
+      gsub(/#.*|\\+"|[^\/ ]*@/, "", line[i]); words = split(line[i], word, " "); isFirst = 1
       for (j = 1; j <= words; j++) {
-        if (isShown || word[j] ~ /^[{}]$/ || (j == 1 && nesting == 1)) kept = kept " " word[j]
-        nesting += (word[j] == "{") - (word[j] == "}")
+        if (word[j] ~ /^[{}]$/) { kept = kept " " word[j]; nesting += word[j] == "{" ? 1 : -1; isFirst = 1; continue }
+        if (isFirst && nesting == 1) plugin = word[j]
+        if (isFirst) isShown = nesting < 1 ? line[i] ~ / [{]( |$)/ || word[j] == "import" : \
+          plugin ~ /^(kubernetes|forward|hosts|template|rewrite|acl|bind|ready|health)$/ &&
+          word[j] !~ /^(answer|additional|authority|endpoint)$/
+        if (isShown || (isFirst && nesting == 1)) kept = kept " " word[j]
+        isFirst = 0
       }
       if (words) kept = kept " \\n"
     }

@@ -138,12 +138,14 @@ void TestObjectLists::aPreflightCheckKeepsKeysAndNames()
 
 void TestObjectLists::addOnsKeepNoCredentialsOrPeople()
 {
-    const Json map{{"metadata", {{"name", "coredns"}, {"namespace", "kube-system"}}},
-                   {"data",
-                    {{"other", "PLANTED"},
-                     {"Corefile",
-                      ".:53 {\n\troute53 \"PLANTED\" {\n forward PLANTED\n PLANTED\n}\n"
-                      "forward . 192.0.2.1 # PLANTED\n}\n"}}}};
+    const Json map{
+        {"metadata", {{"name", "coredns"}, {"namespace", "kube-system"}}},
+        {"data",
+         {{"other", "PLANTED"},
+          {"Corefile",
+           ".:53 {\n\troute53 \"PLANTED\" {\n forward PLANTED\n PLANTED\n}\n"
+           "forward . 192.0.2.1 # PLANTED\n}\na { etcd {\ncredentials PLANTED\n}\n"
+           "forward . https://a:PLANTED@b\ntemplate IN TXT {\nanswer PLANTED\n}\n}\nb\nsql PLANTED\n"}}}};
     const Json binding = parseJson(R"({"metadata": {"name": "system:a"},
         "subjects": [{"name": "PLANTED"}, {"name": "system:nodes"}]})")
                              .value();
@@ -151,10 +153,10 @@ void TestObjectLists::addOnsKeepNoCredentialsOrPeople()
         read(page("/configmaps?*", map) + page("/clusterrolebindings?*", binding)
                  + page("/services?*", {{"metadata", {{"name", "a"}, {"namespace", "PLANTED"}}}}),
              u"workloads.add-ons"_s, shellOfRow());
-    QVERIFY2(!artifact.output.contains("PLANTED") && artifact.output.contains("system:nodes")
-                 && artifact.output.contains(
-                     R"(" .:53 { \n route53 { \n \n \n } \n forward . 192.0.2.1 \n } \n")"),
-             artifact.output.constData());
+    QVERIFY2(
+        !artifact.output.contains("PLANTED") && artifact.output.contains("system:nodes")
+            && artifact.output.contains(R"(" .:53 { \n route53 { \n \n \n } \n forward . 192.0.2.1 \n } \n)"),
+        artifact.output.constData());
     QCOMPARE(kube::Store(artifact.output).unfinishedLists(), QStringList());
 }
 
