@@ -70,7 +70,8 @@ void verifyWording(const Diagnosis &diagnosis)
             QVERIFY2(!cause.sentence.in(language).contains(gap), qPrintable(cause.sentence.in(language)));
         }
         QVERIFY2(cause.sentence.in({}).size() <= kMaxHeadline, qPrintable(cause.sentence.in({})));
-        QVERIFY2(!cause.proof.isEmpty() && !cause.fault.object.name.isEmpty() && !cause.steps.isEmpty(),
+        QVERIFY2(!(cause.proof + cause.supports).isEmpty() && !cause.fault.object.name.isEmpty()
+                     && !cause.steps.isEmpty(),
                  qPrintable(cause.id));
     }
 }
