@@ -31,6 +31,14 @@ bool isSelected(const QString &value, const QString &wanted)
     return wanted.isEmpty() || value.isEmpty() || value == wanted;
 }
 
+/// Without its conditions, which are long.
+QString statusText(const kube::Object &object)
+{
+    Json::object_t status = jsonMembers(valueAt(object.json(), "status"));
+    status.erase("conditions");
+    return status.empty() ? QString() : QString::fromUtf8(compactJson(status));
+}
+
 QStringList dependencyLines(const CaseFormatter &words, const GraphVertex &vertex)
 {
     const Diagnosis &diagnosis = words.input().diagnosis;
@@ -193,7 +201,7 @@ Result<QString> describeObjects(const CaseFormatter &words, const QString &resou
     for (const kube::Object *each : std::as_const(objects)) {
         if (name.isEmpty()) {
             const bool isPod = each->ref.kind == u"Pod";
-            lines << QStringList{each->ref.path(), isPod ? kube::statusOf(*each) : each->phase,
+            lines << QStringList{each->ref.path(), isPod ? kube::statusOf(*each) : statusText(*each),
                                  each->isReady ? u"Ready"_s : QString(), each->nodeName,
                                  textAt(each->parsed(), "message")}
                          .join(u' ')

@@ -421,7 +421,12 @@ QVector<TextRenderer::FilledCommand> TextRenderer::fillCommands(const QVector<Fi
 {
     const Distribution &there = m_facts.distribution(node);
     // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
-    const auto hasGap = [&](const QString &command) {
+    const auto hasGap = [&](QString command) {
+        // Only its owner knows the image or the password that an application needs.
+        static const QRegularExpression own(QStringLiteral(R"(\{your\.\w+\})"));
+        const bool isAboutWorkload = m_facts.tenantTextFor(component) == TenantText::Included
+            && command.contains(u"{match.namespace}");
+        command = isAboutWorkload ? command.remove(own) : command;
         return !command.isEmpty() && isLive(m_facts, node)
             && fillValue(command, node, component, evidenceSet).isEmpty();
     };

@@ -256,7 +256,14 @@ std::optional<Problem> Analyzer::controllerProblem(const Object &controller) con
             || count("status.currentNumberScheduled") < count("status.desiredNumberScheduled");
     const Object *event = lacksPods ? lastEvent(m_store, controller, {u"FailedCreate"_s}) : nullptr;
     problem.basis = Basis::Logged;
-    return event ? std::optional(problem.quoteEvent(event)) : std::nullopt;
+    if (event) {
+        return problem.quoteEvent(event);
+    }
+    const bool lacksReady = count("status.readyReplicas") < count("spec.replicas")
+        || count("status.numberReady") < count("status.desiredNumberScheduled");
+    return lacksReady && m_store.listing(u"Pod"_s, controller.ref.space) == Listing::Unknown
+        ? std::optional(Problem{PodsUnknown, controller.ref}.quote(controller, "status"))
+        : std::nullopt;
 }
 
 /// Only a budget that allows no eviction even when all its pods are Ready. Any other clears by itself.

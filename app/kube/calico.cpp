@@ -288,15 +288,18 @@ void Calico::addStrayAddresses()
     const auto chosenBy = [](const Object *node) {
         return textAt(at(node->json(), "metadata.annotations"), "projectcalico.org/IPv4Address");
     };
-    const auto isOrdinary = [&](const Object *node) { return beginsIn(chosenBy(node), addressOf(*node)); };
+    const auto isOrdinary = [&](const Object *node) {
+        return std::ranges::any_of(listOf(node->json(), "status.addresses"), [&](const Json &each) {
+            return beginsIn(chosenBy(node), textAt(each, "address"));
+        });
+    };
     const QStringList chosen = mapped(m_nodes, chosenBy);
     const bool hasOrdinary = std::ranges::any_of(m_nodes, isOrdinary);
     for (const Object *node : std::as_const(m_nodes)) {
         const QString own = chosenBy(node);
         const QString address = own.section(u'/', 0, 0);
-        const auto isOwn = [&](const Json &each) { return textAt(each, "address") == address; };
-        if (!own.isEmpty() && addressOf(*node).count(u'.') == 3 && (hasOrdinary || chosen.count(own) > 1)
-            && std::ranges::none_of(listOf(node->json(), "status.addresses"), isOwn)
+        if (!own.isEmpty() && (hasOrdinary || chosen.count(own) > 1) && !isOrdinary(node)
+            && compactJson(at(node->json(), "status.addresses")).contains('.')
             && std::ranges::none_of(
                 chosen, [&](const QString &each) { return each != own && beginsIn(each, own); })) {
             m_found.append({"calico.stray-address", address, address, node, "metadata.annotations"});

@@ -28,8 +28,9 @@ std::optional<Problem> rolloutProblem(const Store &store, const Object &workload
         return problem.quote(workload, field).quote(workload, "status.updatedReplicas");
     };
     const Ref node{u"Node"_s, {}, textOf(json, "spec.template.spec.nodeName")};
-    if (!node.isNull() && store.listing(node.kind) == Listing::Complete && !store.find(node)) {
-        return about(NodeNameUnknown, "spec.template.spec.nodeName");
+    if (!node.isNull() && store.listing(node.kind) != Listing::Unknown && !store.find(node)
+        && integerOr(at(json, "status.readyReplicas")) == 0) {
+        return about(NodeNameUnknown, "spec.template.spec.nodeName").restOn(store.listing(node.kind));
     }
     // Both hold back a rollout on purpose, but hardly ever all of it.
     const bool isOutdated = integerOr(at(json, "status.updatedReplicas")) == 0;

@@ -152,7 +152,9 @@ void Corefile::addRestrictions(const Directive &plugin, const Directive &line)
         if (!line.words.contains(u"default")) {
             add("coredns.restriction", line.text(), line);
         }
-    } else if (line.text().contains(shadow) && !(name == u"hosts" && plugin.has(u"fallthrough"))) {
+    } else if (line.text().contains(shadow)
+               && !(name == u"hosts"
+                    && std::ranges::count(plugin.block, u"fallthrough"_s, &Directive::text) > 0)) {
         add("coredns.restriction", line.text() + (name == u"hosts" ? u" (no fallthrough)"_s : QString()),
             line);
     } else if ((name == u"acl" && (line.name() == u"block" || line.name() == u"drop"))
@@ -221,7 +223,8 @@ QVector<Relation> Corefile::relations(const QString &port)
         add("coredns.forward", u"none"_s, {}, u"none"_s);
     }
     const auto listens = [&](const QString &each) {
-        return !each.contains(u':') || each.endsWith(u':' + port);
+        const QString own = each.section(u':', -1);
+        return own.toInt() == 0 || own == port;
     };
     if (!uses(u"kubernetes")) {
         add("coredns.corefile-mistake", u"the kubernetes plugin is missing"_s);
@@ -229,7 +232,7 @@ QVector<Relation> Corefile::relations(const QString &port)
         add("coredns.corefile-mistake",
             u"it listens on %1, not on port %2"_s.arg(addresses.join(u' '), port));
     }
-    if (m_domains.size() == 1 && !uses(u"rewrite")) {
+    if (m_domains.size() == 1 && !m_domains.first().isEmpty() && !uses(u"rewrite")) {
         add("coredns.zone", m_domains.first(), {{u"kubernetes"_s, m_domains.first()}, {}});
     }
     return m_found;

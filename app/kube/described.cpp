@@ -107,10 +107,16 @@ Json containerOf(const Entry &entry)
     static const QRegularExpression key(
         uR"(<set to the key '([^']+)' (?:in (secret)|of config map) '([^']+)'>)"_s);
     static const QRegularExpression source(uR"(^(\S+)\s+(ConfigMap|Secret)\b)"_s);
+    constexpr qsizetype kMaxPorts = 20;
     Json container{{"name", entry.key()}, {"image", entry[u"Image"_s].value()}};
-    for (const QString &port :
-         (entry[u"Port"_s].value() + entry[u"Ports"_s].value()).split(u',', Qt::SkipEmptyParts)) {
-        container["ports"].push_back({{"containerPort", port.section(u'/', 0, 0).toInt()}});
+    const auto portsIn = [&](const QString &name) {
+        return QString(entry[name].value() + entry[name + u's'].value()).split(u',', Qt::SkipEmptyParts);
+    };
+    for (qsizetype i = 0; i < portsIn(u"Port"_s).size() && i < kMaxPorts; ++i) {
+        const QString host = portsIn(u"Host Port"_s).value(i);
+        container["ports"].push_back({{"containerPort", portsIn(u"Port"_s).at(i).section(u'/', 0, 0).toInt()},
+                                      {"hostPort", host.section(u'/', 0, 0).toInt()},
+                                      {"protocol", host.section(u'/', 1).section(u' ', 0, 0)}});
     }
     container["resources"] = {{"limits", mapOf(entry[u"Limits"_s].values(), u':')},
                               {"requests", mapOf(entry[u"Requests"_s].values(), u':')}};
@@ -201,7 +207,8 @@ Json podOf(const Entry &all, const Json &events)
     put(pod, "/status/phase", all[u"Status"_s].value().section(u' ', 0, 0));
     put(pod, "/status/reason", all[u"Reason"_s].value());
     put(pod, "/status/message", all[u"Message"_s].value());
-    const QString started = addContainers(pod, all, events);
+    put(pod, "/metadata/creationTimestamp", timeOf(all[u"Start Time"_s]));
+    const QString started = std::max(timeOf(all[u"Start Time"_s]), addContainers(pod, all, events));
     for (const QString &row : all[u"Conditions"_s].values().mid(1)) {
         Json condition{{"type", row.section(u' ', 0, 0)}, {"status", row.section(u' ', -1)}};
         put(condition, "/lastTransitionTime", started);
@@ -210,6 +217,12 @@ Json podOf(const Entry &all, const Json &events)
                 ? lastMessage(events, u"FailedScheduling"_s)
                 : QString());
         pod["status"]["conditions"].push_back(condition);
+    }
+    // An init container that runs or fails after the initialization is a sidecar.
+    for (std::size_t i = 0;
+         !conditionOf(pod, "Initialized", "True").is_null() && i < listOf(pod, "spec.initContainers").size();
+         ++i) {
+        pod["spec"]["initContainers"][i]["restartPolicy"] = "Always";
     }
     for (const Entry &each : all[u"Volumes"_s].children()) {
         Json volume{{"name", each.key()}};
@@ -262,7 +275,9 @@ Json objectOf(const Entry &all, const Json &events)
 {
     if (all[u"Node"_s].exists() && !all[u"Containers"_s].children().isEmpty()
         && (all[u"Conditions"_s].exists() || all[u"Status"_s].value() == u"Failed")) {
-        return podOf(all, events);
+        // Only one that has been terminating for minutes may be stuck.
+        static const QRegularExpression leaving(uR"(^Terminating \(lasts (<invalid>|\d+s)\))"_s);
+        return all[u"Status"_s].value().contains(leaving) ? Json() : podOf(all, events);
     }
     if (all[u"Taints"_s].exists() && !all[u"Allocatable"_s].children().isEmpty()) {
         return nodeOf(all);
@@ -273,7 +288,9 @@ Json objectOf(const Entry &all, const Json &events)
     if (!all[u"Session Affinity"_s].exists()) {
         return {};
     }
-    Json service = serviceOf(all[u"Type"_s].value(), all[u"Selector"_s].value(),
+    // With endpoints, its selector matches pods, even if the text has only others.
+    Json service = serviceOf(all[u"Type"_s].value(),
+                             all[u"Endpoints"_s].value().isEmpty() ? all[u"Selector"_s].value() : QString(),
                              all[u"LoadBalancer Ingress"_s].value() + all[u"External IPs"_s].value());
     for (const Entry &each : all.children()) {
         // A description by an older kubectl does not name the ports of containers.
@@ -308,10 +325,13 @@ Json listedPod(const QMap<QString, QString> &row)
     const bool isReady =
         status == u"Running" && row[u"READY"_s].section(u'/', 0, 0) == row[u"READY"_s].section(u'/', 1);
     Json pod{{"kind", "Pod"}, {"metadata", {{"labels", mapOf(row[u"LABELS"_s].split(u','))}}}};
-    pod["status"] = {{"phase",
-                      status == u"Completed"     ? u"Succeeded"_s
-                          : status == u"Pending" ? status
-                                                 : u"Running"_s}};
+    const bool hasFailed = status == u"Evicted" || status.endsWith(u"Unknown")
+        || (status == u"Error" && row[u"RESTARTS"_s] == u"0");
+    put(pod, "/status/phase",
+        status == u"Completed"     ? u"Succeeded"_s
+            : hasFailed            ? u"Failed"_s
+            : status == u"Pending" ? status
+                                   : u"Running"_s);
     pod["status"]["conditions"].push_back({{"type", "Ready"},
                                            {"status", isReady ? "True" : "False"},
                                            {"reason", QString(kListedReason)},
@@ -330,7 +350,7 @@ Json listedPod(const QMap<QString, QString> &row)
 Json listedObject(const QMap<QString, QString> &row)
 {
     if (row.contains(u"READY"_s) && row.contains(u"RESTARTS"_s)) {
-        return listedPod(row);
+        return row[u"STATUS"_s] == u"Terminating" ? Json() : listedPod(row);
     }
     if (row.contains(u"VOLUME"_s) && row.contains(u"STORAGECLASS"_s)) {
         return claimOf(row[u"STATUS"_s], row[u"STORAGECLASS"_s], row[u"VOLUME"_s]);
@@ -365,56 +385,91 @@ QByteArray lineOf(Json object, const QString &space, const QString &name)
 
 void DescribedObjects::add(QByteArrayView line)
 {
-    constexpr qsizetype kMaxLines = 1000;
     constexpr qsizetype kMaxBytes = 16 * 1024 * 1024;
     const bool beginsObject = line.startsWith("Name: ") || line.startsWith("Name:\t");
     const bool beginsTable = line.startsWith("NAME ") || line.startsWith("NAMESPACE ");
     // Most lines are those of logs.
-    if ((!beginsObject && !beginsTable && m_description.isEmpty() && m_header.isEmpty()
-         && !line.contains(" get "))
+    const bool isIdle = m_description.isEmpty() && m_columns.isEmpty() && m_space.isEmpty();
+    if ((isIdle && !beginsObject && !beginsTable && !line.contains(" get "))
         || m_rows.size() + m_objects.size() + m_nodes.size() > kMaxBytes) {
         return;
     }
-    static const QRegularExpression field(uR"(^(\s|[A-Z][\w -]{0,30}:(\s|$)))"_s);
-    static const QRegularExpression command(uR"(\b(?:kubectl|k|oc) (?:.{0,200} )?get )"_s);
+    static const QRegularExpression command(uR"(\b(?:kubectl|k|oc) (?:[^|]{0,200} )?get [^|]*)"_s);
     static const QRegularExpression space(uR"( (?:-n|--namespace)[= ]?([a-z0-9-]+))"_s);
     const QString text = QString::fromUtf8(line.first(line.size() - line.endsWith('\n'))).remove(u'\r');
-    const bool isBlank = text.trimmed().isEmpty();
-    if (beginsObject || (!isBlank && !text.contains(field)) || m_description.size() > kMaxLines) {
-        endDescription();
+    if (!m_description.isEmpty() && (m_isInMessage || (!beginsObject && !beginsTable))
+        && continuesDescription(text)) {
+        return;
     }
-    if (beginsObject || !m_description.isEmpty()) {
-        m_description += isBlank ? QStringList() : QStringList{text};
-    } else if (text.contains(command)) {
-        m_space = text.contains(space) ? space.match(text).captured(1) : u"default"_s;
-        m_header.clear();
-    } else if (beginsTable || isBlank) {
-        m_header = beginsTable ? text : QString();
-    } else if (!m_header.isEmpty()) {
-        addRow(text);
+    endDescription();
+    if (beginsObject) {
+        m_description = QStringList{text};
+    } else if (const QString typed = command.match(text).captured(); !typed.isEmpty()) {
+        m_space = typed.contains(space) ? space.match(typed).captured(1) : u"default"_s;
+        m_columns.clear();
+    } else if (beginsTable || text.trimmed().isEmpty()) {
+        beginTable(text);
+    } else if (!addRow(text)) {
+        m_columns.clear();
+        m_space.clear();
     }
 }
 
-void DescribedObjects::addRow(const QString &line)
+bool DescribedObjects::continuesDescription(const QString &line)
 {
-    static const QRegularExpression column(uR"((\S+(?: \S+)*) *)"_s);
+    constexpr qsizetype kMaxLines = 1000;
+    constexpr qsizetype kMaxEventLength = 2000;
+    static const QRegularExpression field(uR"(^(\s|[A-Z][\w -]{0,30}:(\s|$)))"_s);
+    static const QRegularExpression prompt(uR"(^\S*[$#] )"_s);
+    if (m_isInMessage && !line.startsWith(u"      Exit Code:")) {
+        return true;
+    }
+    m_isInMessage = line.startsWith(u"      Message:")
+        && m_description.mid(m_description.size() - 2).join(u' ').contains(u"Terminated");
+    if (line.trimmed().isEmpty()) {
+        return !m_isInEvents;
+    }
+    // The further lines of an event's message are not indented either.
+    if (m_isInEvents && !line.startsWith(u' ') && !line.contains(prompt)
+        && m_description.last().size() < kMaxEventLength) {
+        m_description.last() += u' ' + line;
+        return true;
+    }
+    m_isInEvents = m_isInEvents || line.trimmed() == u"Events:";
+    const bool isOwn = line.contains(field) && m_description.size() < kMaxLines;
+    m_description += isOwn ? QStringList{line} : QStringList();
+    return isOwn;
+}
+
+void DescribedObjects::beginTable(const QString &header)
+{
+    constexpr qsizetype kMaxLength = 500;
+    static const QRegularExpression column(uR"(\S+(?: \S+)*)"_s);
+    m_columns.clear();
+    for (const QRegularExpressionMatch &head : column.globalMatch(header.left(kMaxLength))) {
+        m_columns.insert(head.capturedStart(), head.captured());
+    }
+}
+
+/// False if another text follows the table, or its columns were not kept when it was copied.
+bool DescribedObjects::addRow(const QString &line)
+{
     QMap<QString, QString> row;
-    for (const QRegularExpressionMatch &head : column.globalMatch(m_header)) {
-        const qsizetype start = head.capturedStart();
-        // Another text follows the table, or the columns were not kept when it was copied.
+    for (auto each = m_columns.cbegin(); each != m_columns.cend(); ++each) {
+        const qsizetype start = each.key();
         if (start > 0 && start < line.size() && line.mid(start - 2, 2) != u"  ") {
-            m_header.clear();
-            m_space.clear();
-            return;
+            return false;
         }
-        row[head.captured(1)] =
-            line.mid(start, head.capturedEnd() < m_header.size() ? head.capturedLength() : -1).trimmed();
+        row[*each] = line.mid(start, std::next(each) == m_columns.cend() ? -1 : std::next(each).key() - start)
+                         .trimmed();
+    }
+    if (row.value(u"AGE"_s).isEmpty()) {
+        return false;
     }
     // `kubectl get all` puts the kind before the name.
     const QString name = row.value(u"NAME"_s).section(u'/', -1).section(u' ', 0, 0);
-    m_rows += row.value(u"AGE"_s).isEmpty()
-        ? QByteArray()
-        : lineOf(listedObject(row), row.value(u"NAMESPACE"_s, m_space), name);
+    m_rows += lineOf(listedObject(row), row.value(u"NAMESPACE"_s, m_space), name);
+    return true;
 }
 
 void DescribedObjects::endDescription()
@@ -422,6 +477,7 @@ void DescribedObjects::endDescription()
     if (m_description.isEmpty()) {
         return;
     }
+    m_isInMessage = m_isInEvents = false;
     const Entry all(QStringList{QString()} + std::exchange(m_description, {}));
     const QString space = all[u"Namespace"_s].value();
     const QString name = all[u"Name"_s].value();

@@ -7,6 +7,7 @@
 // applications are read, since the rules about nodes know the text of the cluster's own pods. The text is
 // untrusted. One thread.
 
+#include <QMap>
 #include <QStringList>
 
 #include <nlohmann/json_fwd.hpp>
@@ -25,10 +26,14 @@ public:
 
 private:
     void endDescription();
-    void addRow(const QString &line);
+    bool continuesDescription(const QString &line);
+    void beginTable(const QString &header);
+    bool addRow(const QString &line);
 
     QStringList m_description; ///< of the current object
-    QString m_header; ///< of the current table
+    bool m_isInMessage = false; ///< a termination message, whose lines are not indented
+    bool m_isInEvents = false;
+    QMap<qsizetype, QString> m_columns; ///< of the current table, by their offsets
     QString m_space; ///< of the last command; empty if none was shown
     QByteArray m_rows;
     QByteArray m_objects;

@@ -174,7 +174,10 @@ std::optional<Problem> classProblem(const Store &store, const Object &claim)
     problem.detail = classes.size() == 1 ? classes.first()->ref.name : QString();
     return problem.quote(claim, "spec.storageClassName")
         .quoteEvent(event)
-        .restOn(isReported ? Listing::Complete : listing);
+        // The claim may have been meant for a volume that the source does not have.
+        .restOn(store.listing(u"PersistentVolume"_s) != Listing::Complete ? Listing::Partial
+                    : isReported                                          ? Listing::Complete
+                                                                          : listing);
 }
 
 std::optional<Problem> bindingProblem(const Store &store, const Object &claim, bool hasPod)

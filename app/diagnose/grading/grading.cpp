@@ -53,6 +53,17 @@ bool fixesSameObject(const CauseVerdict &first, const CauseVerdict &later)
         && later.fault.object.in.section(u' ', -1) == first.fault.object.name;
 }
 
+/// A check of all workloads names neither the namespace nor the faulty value of this cause.
+bool isAboutOthers(const Finding &check, const Hypothesis &cause)
+{
+    const QString text = check.says.in({});
+    const QString workload = cause.isApiObject && cause.symptom ? cause.symptom->workload : QString();
+    const QString &actual = cause.verdict.fault.actual;
+    return workload.contains(u'/') && check.component == cause.verdict.component
+        && !text.contains(workload.section(u'/', 0, 0) + u'/') && (actual.isEmpty() || !text.contains(actual))
+        && !text.contains(cause.verdict.fault.object.name);
+}
+
 class Grader {
 public:
     Grader(const FactStore &facts, const Impact &impact, Diagnosis &diagnosis)
@@ -133,7 +144,9 @@ QVector<const Symptom *> Grader::explainedBy(const Candidate &candidate) const
     const bool isFromTenant = reliesOnTenantText(m_facts, verdict);
     const bool isOneWorkload = isWorkload(candidate) && (isFromTenant || m_facts.isQueried(verdict.node));
     QVector<const Symptom *> explained = m_impact.symptomsIn(m_impact.of(candidate.broken));
-    explained.removeIf([&](const Symptom *each) { return isOneWorkload && !each->check; });
+    explained.removeIf([&](const Symptom *each) {
+        return isOneWorkload && (!each->check || isAboutOthers(each->finding, candidate));
+    });
     for (const QString &node :
          isOneWorkload || verdict.node.isEmpty() ? m_facts.nodes() : QStringList{verdict.node}) {
         for (const Symptom *each : m_impact.symptomsOn(node)) {

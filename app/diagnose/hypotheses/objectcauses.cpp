@@ -91,10 +91,11 @@ bool ObjectCauses::Group::isAbout(const QString &workload) const
 {
     return !workload.isEmpty() && std::ranges::any_of(failures, [&](const kube::Failure &each) {
         const auto isIt = [&](const kube::Ref &ref) {
-            return workloadIn(u"- %1 "_s.arg(ref.path()).toUtf8()) == workload
-                || (ref.kind == u"Namespace" && ref.name == workload);
+            return workloadIn(u"- %1 "_s.arg(ref.path()).toUtf8()) == workload || ref.name == workload;
         };
-        return isIt(each.subject) || (!each.pods.isEmpty() && isIt(each.pods.first()->ref));
+        return isIt(each.subject) || (!each.pods.isEmpty() && isIt(each.pods.first()->ref))
+            || std::ranges::any_of(each.pods,
+                                   [&](const kube::Object *pod) { return pod->ref.name == workload; });
     });
 }
 
@@ -314,15 +315,25 @@ void ObjectCauses::propose(const QVector<Symptom> &symptoms, QVector<Hypothesis>
 {
     const FactStore &facts = m_eval.facts();
     all.removeIf([&](const Hypothesis &each) {
+        const QVector<Evidence> cited = each.verdict.proof + each.verdict.supports;
         const auto replacesIt = [&](const Group &group) {
-            return group.hasCause()
-                && (facts.isPasted(each.verdict.node)
-                        ? m_coverage.pods > 0
-                        : citesWorkload(each.verdict.proof + each.verdict.supports,
-                                        group.failures.first().subject.path()));
+            const kube::Failure &failure = group.failures.first();
+            if (each.verdict.component != m_component) {
+                // A rule about the cluster's own pods also matches the event of an application in a
+                // description.
+                const QString &message = failure.problem.message;
+                return facts.isPasted(each.verdict.node) && group.hasCause() && group.machine.isEmpty()
+                    && !message.isEmpty() && !kube::isSystemNamespace(failure.subject.space)
+                    && !cited.isEmpty() && std::ranges::all_of(cited, [&](const Evidence &piece) {
+                           return piece.lines.value(0).contains(message);
+                       });
+            }
+            // The objects lead further than the text, even if not to a cause.
+            return (group.hasCause() || failure.problem.culprit != failure.subject)
+                && (facts.isPasted(each.verdict.node) ? m_coverage.pods > 0
+                                                      : citesWorkload(cited, failure.subject.path()));
         };
-        return each.rule && each.verdict.component == m_component && each.verdict.fixes.isEmpty()
-            && std::ranges::any_of(m_groups, replacesIt);
+        return each.rule && each.verdict.fixes.isEmpty() && std::ranges::any_of(m_groups, replacesIt);
     });
     for (const Group &group : m_groups) {
         if (group.isGraded && group.hasCause()) {

@@ -451,92 +451,14 @@ texts:
     ru: Подам нужен IP-адрес из сети подов.
   - en: Pods are started by the kubelet.
     ru: Поды запускает kubelet.
-  - en: No node has the label {object}, which {detail} requires for pod {pod}
-    ru: Ни у одного узла нет метки {object}, которую {detail} требует для пода {pod}
-  - en: 'Add the missing label to a node, or correct the selector or constraint that requires it.'
-    ru: 'Добавьте узлу недостающую метку или исправьте селектор либо правило, где она указана.'
-  - en: Pod {pod} requests {object}, but the largest node has {detail}
-    ru: Под {pod} запрашивает {object}, а на самом крупном узле всего {detail}
-  - en: Correct the resource requests in the pod template.
-    ru: Исправьте запросы ресурсов в шаблоне пода.
-  - en: Pod {pod} requests {object}, more than any node has free; the largest consumer is {detail}
-    ru: Под {pod} запрашивает {object} — больше, чем свободно на любом узле; крупнейший потребитель — {detail}
-  - en: Stop the conflicting pod, or change the spec of either pod.
-    ru: Остановите конфликтующий под или измените спецификацию одного из двух подов.
-  - en: Pod {detail} is using {object}, which pod {pod} needs
-    ru: Под {detail} занимает {object}, нужный поду {pod}
-  - en: 'Another pod''s anti-affinity prevents scheduling {pod}: {object}'
-    ru: 'Anti-affinity другого пода мешает разместить {pod}: {object}'
-  - en: No available node satisfies the constraint {object} of pod {pod}
-    ru: Ни один доступный узел не удовлетворяет ограничению {object} пода {pod}
-  - en: Correct the scheduling constraints in the pod template.
-    ru: Исправьте ограничения размещения в шаблоне пода.
-  - en: Correct nodeSelector or node affinity in the pod template.
-    ru: Исправьте nodeSelector или node affinity в шаблоне пода.
-  - en: 'PersistentVolume {object} does not match PVC {claim}: {detail}'
-    ru: 'PersistentVolume {object} не соответствует PVC {claim}: {detail}'
-  - en: Correct the PersistentVolume or PVC spec so that the volume can be bound and mounted.
-    ru: 'Исправьте спецификацию PersistentVolume или PVC, чтобы том можно было привязать и смонтировать.'
-  - en: StorageClass {object} has not provisioned a volume for PVC {claim}
-    ru: StorageClass {object} не выделил том для PVC {claim}
-  - en: 'Pod {pod} cannot use PersistentVolume {object}'
-    ru: 'Под {pod} не может использовать PersistentVolume {object}'
-  - en: Pod {pod} needs more memory than {object} allows
-    ru: Поду {pod} нужно больше памяти, чем позволяет {object}
-  - en: Raise limits.memory in the pod template.
-    ru: Увеличьте limits.memory в шаблоне пода.
-  - en: Pod {pod} needs a service account token, but {object} is set
-    ru: Поду {pod} нужен токен ServiceAccount, но задано {object}
   - en: 'Set automountServiceAccountToken: true in the pod template.'
     ru: 'Задайте automountServiceAccountToken: true в шаблоне пода.'
-  - en: 'Pod {pod} with {object} is failing'
-    ru: 'Сбой пода {pod} с настройкой {object}'
-  - en: Correct the volume or its mount in the pod template.
-    ru: Исправьте том или параметры его монтирования в шаблоне пода.
-  - en: 'Correct image, imagePullPolicy or imagePullSecrets in the pod template.'
-    ru: 'Исправьте image, imagePullPolicy или imagePullSecrets в шаблоне пода.'
   - en: Correct the lifecycle.postStart hook in the pod template.
     ru: Исправьте хук lifecycle.postStart в шаблоне пода.
-  - en: 'In the pod template, mount a writable volume or disable readOnlyRootFilesystem.'
-    ru: В шаблоне пода подключите том для записи или отключите readOnlyRootFilesystem.
-  - en: 'Correct the user or privileges in the pod template''s securityContext.'
-    ru: Исправьте securityContext (пользователя или привилегии) в шаблоне пода.
-  - en: Raise limits.ephemeral-storage in the pod template.
-    ru: Увеличьте limits.ephemeral-storage в шаблоне пода.
   - en: Raise or remove activeDeadlineSeconds in the pod template.
     ru: Увеличьте или удалите activeDeadlineSeconds в шаблоне пода.
-  - en: Correct the DNS or hostNetwork settings in the pod template.
-    ru: Исправьте настройки DNS или hostNetwork в шаблоне пода.
-  - en: Correct serviceAccountName in the pod template.
-    ru: Исправьте serviceAccountName в шаблоне пода.
-  - en: 'Pod {pod} fails its probe: {object}'
-    ru: 'У пода {pod} не проходит проба: {object}'
-  - en: 'Correct the failing probe''s settings in the pod template.'
-    ru: 'Исправьте в шаблоне пода настройки пробы, которая не проходит.'
-  - en: 'In the pod template, correct the field whose value appears in the error.'
-    ru: 'Исправьте в шаблоне пода поле, значение которого указано в ошибке.'
   - en: Correct the command in the pod template, or use an image that contains it.
     ru: Исправьте команду в шаблоне пода или используйте образ, в котором она есть.
-  - en: 'The PVC''s StorageClass does not exist, or there is no default StorageClass: {object}'
-    ru: 'StorageClass для PVC не существует или не задан класс по умолчанию: {object}'
-  - en: Check that the StorageClass exists and has a running provisioner, or create a matching PersistentVolume.
-    ru: Проверьте, что StorageClass существует и его provisioner работает, либо создайте подходящий PersistentVolume.
-  - en: 'Pod {pod} sets {object}, which is too low to start a container'
-    ru: 'У пода {pod} задано {object}: этого мало для запуска контейнера'
-  - en: 'Raise limits.memory and check its unit: Mi is mebibytes, m is millibytes.'
-    ru: 'Увеличьте limits.memory и проверьте единицу измерения: Mi — мебибайты, m — миллибайты.'
-  - en: Pod {pod} requires {object}, which is missing or has another type on {node}
-    ru: Поду {pod} нужен {object}, но на узле {node} его нет или у него другой тип
-  - en: 'Create the missing file or directory on the node, or correct the hostPath volume.'
-    ru: Создайте на узле недостающий файл или каталог или исправьте том hostPath.
-  - en: Pod {object} has no serviceAccountName of its own, and the "default" ServiceAccount lacks permissions
-    ru: У пода {object} не задан свой serviceAccountName, а у ServiceAccount default нет нужных прав
-  - en: Set serviceAccountName in the pod template.
-    ru: Задайте serviceAccountName в шаблоне пода.
-  - en: 'Pod {pod} cannot start with the environment variables from {object}'
-    ru: 'Под {pod} не запускается с переменными окружения из {object}'
-  - en: Remove oversized or binary values from the object referenced in envFrom, or mount it as a volume.
-    ru: Уберите слишком большие или двоичные значения из объекта, указанного в envFrom, либо смонтируйте его как том.
   - en: which nodes and pods are not ready, and what errors they report
     ru: какие узлы и поды не готовы и о каких ошибках они сообщают
   - en: why {seen.pod} exits
@@ -712,48 +634,10 @@ texts:
     ru: Контейнер пода {object} постоянно завершается
   - en: The kubelet terminated pod {object}
     ru: kubelet завершил под {object}
-  - en: 'Service {object} does not route to its pods'
-    ru: 'Service {object} не направляет трафик в свои поды'
-  - en: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
-    ru: 'Сравните селектор, порты и EndpointSlice объекта Service с метками, портами и адресами его подов.'
-  - en: 'Service {object} does not route to its pods: {detail}'
-    ru: 'Service {object} не направляет трафик в свои поды: {detail}'
-  - en: 'The pods of Service {object} are Ready but refuse connections: {detail}'
-    ru: 'Поды Service {object} в состоянии Ready, но отклоняют соединения: {detail}'
-  - en: 'A pod looks up {service} in namespace {namespace}, but the Service is {object}'
-    ru: 'Под ищет {service} в пространстве имен {namespace}, но Service называется {object}'
-  - en: 'Use the name SERVICE.NAMESPACE in the client.'
-    ru: 'Укажите в клиенте имя SERVICE.NAMESPACE.'
-  - en: 'Pods of StatefulSet {object} have no DNS names: {detail} is not a headless Service'
-    ru: 'У подов StatefulSet {object} нет DNS-имен: {detail} не является headless Service'
-  - en: 'Create the Service with clusterIP: None, or correct serviceName.'
-    ru: 'Создайте Service с clusterIP: None или исправьте serviceName.'
-  - en: 'Pods of {object} are assigned to a node that does not exist'
-    ru: 'Поды {object} назначены на несуществующий узел'
-  - en: 'PodDisruptionBudget {object} allows no eviction, so cordoned node {host} cannot be drained'
-    ru: 'PodDisruptionBudget {object} запрещает вытеснение, поэтому drain узла {host} невозможен'
-  - en: 'Add replicas or relax the PodDisruptionBudget.'
-    ru: 'Добавьте реплики или ослабьте PodDisruptionBudget.'
-  - en: 'Deployment {object} is paused, so its new pod template is not rolled out'
-    ru: 'Deployment {object} приостановлен, поэтому новый шаблон пода не применяется'
-  - en: 'HorizontalPodAutoscaler {object} cannot scale its target'
-    ru: 'HorizontalPodAutoscaler {object} не может масштабировать целевой объект'
-  - en: 'Check scaleTargetRef, the pods'' resource requests and the metrics API.'
-    ru: 'Проверьте scaleTargetRef, запросы ресурсов подов и API метрик.'
-  - en: 'Job {object} was terminated at its deadline'
-    ru: 'Job {object} остановлен по истечении срока'
   - en: 'Raise activeDeadlineSeconds, or find out why the Job is slow.'
     ru: 'Увеличьте activeDeadlineSeconds или выясните, почему Job выполняется долго.'
-  - en: 'Job pod {object} failed ({status})'
-    ru: 'Под Job {object} завершился с ошибкой ({status})'
-  - en: 'The command of pod {pod} completes with exit code 0, and {object} restarts it'
-    ru: 'Команда пода {pod} завершается с кодом 0, и {object} запускает ее снова'
   - en: 'Keep the process in the foreground, or run it as a Job.'
     ru: 'Запускайте процесс на переднем плане или используйте Job.'
-  - en: 'ValidatingAdmissionPolicy {name} denies the request, with parameters from {object}'
-    ru: 'ValidatingAdmissionPolicy {name} отклоняет запрос с параметрами из {object}'
-  - en: 'Edit the object that the binding''s paramRef points to, or change the request to comply with the policy.'
-    ru: 'Измените объект, на который указывает paramRef в привязке, или приведите запрос в соответствие с политикой.'
   - en: 'The Corefile in ConfigMap kube-system/coredns does not serve cluster names'
     ru: 'Corefile в ConfigMap kube-system/coredns не обслуживает имена кластера'
   - en: 'Correct the server block in the Corefile.'
@@ -792,8 +676,6 @@ texts:
     ru: 'clusterDomain в kubelet'
   - en: 'clusterDomain is the zone that CoreDNS serves'
     ru: 'clusterDomain совпадает с зоной CoreDNS'
-  - en: '{object} bypasses the scheduler, and that kubelet rejects the pod'
-    ru: '{object} обходит планировщик, и kubelet этого узла отклоняет под'
   - en: 'A kubeadm default was removed from an add-on: {object}'
     ru: 'Из дополнения удалена стандартная настройка kubeadm: {object}'
   - en: '{object} denies the pods of {owner}: {detail}'
@@ -824,18 +706,8 @@ texts:
     ru: 'Соединения с затронутыми Service не работают.'
   - en: 'A ready pod refuses connections on its target ports and listens on another port or address.'
     ru: 'Готовый под отклоняет соединения на целевых портах и слушает другой порт или адрес.'
-  - en: 'The partition of StatefulSet {object} excludes all its pods from the rollout'
-    ru: 'Параметр partition у StatefulSet {object} исключает из обновления все его поды'
   - en: 'Lower spec.updateStrategy.rollingUpdate.partition.'
     ru: 'Уменьшите spec.updateStrategy.rollingUpdate.partition.'
-  - en: 'The externalIPs of Service {object} capture a Kubernetes port of a node'
-    ru: 'externalIPs сервиса {object} перехватывает порт Kubernetes на узле'
-  - en: 'Remove the node''s address from spec.externalIPs, or use another port.'
-    ru: 'Удалите адрес узла из spec.externalIPs или используйте другой порт.'
-  - en: '{object} is a different image on {here} than on {there}, and pod {pod} is failing'
-    ru: '{object} на {here} и на {there} — разные образы, и под {pod} не работает'
-  - en: 'Pull or import the intended image on that node, or refer to it by digest.'
-    ru: 'Загрузите или импортируйте нужный образ на этот узел либо укажите его по дайджесту.'
   - en: 'Ready endpoints of Services'
     ru: 'Готовые эндпоинты сервисов'
   - en: 'None of the pods of Service {workloads.service-without-endpoints} is Ready. If they are still starting, run the diagnosis again in a minute'
@@ -1412,3 +1284,9 @@ texts:
     ru: "{machine} не отвечает: вероятно, закончилась память; последним там запущен {object}, без лимита памяти"
   - en: "Its kernel accepts connections, but neither sshd nor the kubelet answers. A saturated disk looks the same."
     ru: "Ядро узла принимает соединения, но ни sshd, ни kubelet не отвечают. Перегруженный диск выглядит так же."
+  - en: "{object} has too few Ready pods"
+    ru: "У {object} не хватает подов в состоянии Ready"
+  - en: "its pods and their events"
+    ru: "его поды и их события"
+  - en: "{workload} does not scale its target"
+    ru: "{workload} не масштабирует свою цель"

@@ -307,3 +307,12 @@ errors:
       - text: "its conditions and events"
         command: 'kubectl describe {match.target}'
     sources: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/']
+
+  pods-not-read:
+    problem: pods-unknown
+    quotes: true
+    title: '{object} has too few Ready pods'
+    steps:
+      - text: its pods and their events
+        command: 'kubectl -n {match.namespace} get pods,events -o json'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']

@@ -20,6 +20,11 @@ errors:
     line: '^PersistentVolumeClaim$'
     title: '{workload} has no volume'
 
+  impact-on-autoscaler:
+    problem: impact
+    line: '^HorizontalPodAutoscaler$'
+    title: '{workload} does not scale its target'
+
   impact-on-drain:
     problem: impact
     line: '^PodDisruptionBudget$'

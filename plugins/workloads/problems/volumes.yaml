@@ -32,8 +32,10 @@ errors:
     title: '{object} names no StorageClass, and the cluster has no default'
     why: kubeadm installs no storage provisioner.
     steps:
+      - text: List the classes that exist.
+        command: kubectl get storageclasses
       - text: 'Make a class the default. If there is none, install a provisioner first.'
-        command: 'kubectl annotate --overwrite storageclass {match.detail} storageclass.kubernetes.io/is-default-class=true'
+        command: 'kubectl annotate --overwrite storageclass {your.class} storageclass.kubernetes.io/is-default-class=true'
         risk: Every claim without a class gets a volume of this one.
     sources: ['https://kubernetes.io/docs/concepts/storage/storage-classes/']
 

@@ -12,6 +12,7 @@
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QTemporaryDir>
 #include <QTest>
 
 namespace tst_workloadspage {
@@ -50,6 +51,7 @@ class TestWorkloadsPage : public QObject {
 
 private slots:
     void aFilterLeadsToTheCauseAndItsObject();
+    void aContextOnHomeOpensItsCluster();
     void fits_data();
     void fits();
 };
@@ -82,6 +84,34 @@ void TestWorkloadsPage::aFilterLeadsToTheCauseAndItsObject()
     QVERIFY(failing > 0 && !pods->isVisible());
     filter->clear();
     QVERIFY(pods->model()->rowCount() > failing);
+}
+
+void TestWorkloadsPage::aContextOnHomeOpensItsCluster()
+{
+    const QTemporaryDir directory;
+    QFile kubectl(directory.filePath(u"kubectl"_s));
+    QVERIFY(kubectl.open(QIODevice::WriteOnly)
+            && kubectl.setPermissions(kubectl.permissions() | QFile::ExeOwner));
+    kubectl.write(
+        "#!/bin/sh\ncase $* in\n*--context=prod*--minify*) echo '{\"contexts\":[{\"name\":\"prod\"}]}' ;;\n"
+        "*config*view*) echo '{\"current-context\":\"prod\",\"contexts\":["
+        "{\"name\":\"test\"},{\"name\":\"prod\",\"context\":{\"cluster\":\"a\"}}],"
+        "\"clusters\":[{\"name\":\"a\",\"cluster\":{\"server\":\"https://192.0.2.1\"}}]}' ;;\n"
+        "*--context=prod*) echo '{\"items\":[]}' ;;\n*) exit 1 ;;\nesac\n");
+    kubectl.close();
+    const QByteArray path = qgetenv("PATH");
+    const auto restore = qScopeGuard([&] { qputenv("PATH", path); });
+    qputenv("PATH", QByteArray(QFile::encodeName(directory.path()) + ':' + path));
+    const UiHarness harness;
+    harness.window->show();
+    QTRY_COMPARE(harness.window->findChildren<QWidget *>(u"contextCard"_s).size(), 2);
+    if (const QString pictures = qEnvironmentVariable("GORDIAN_SCREENSHOTS"); !pictures.isEmpty()) {
+        QTest::qWait(50);
+        harness.window->grab().save(pictures + u"/contexts.png"_s);
+    }
+    click(harness, "contextCard");
+    QTRY_VERIFY_WITH_TIMEOUT(harness.investigation->diagnosis().workloads, 60'000);
+    QCOMPARE(harness.investigation->currentCase().nodes.first().api->context, u"prod"_s);
 }
 
 void TestWorkloadsPage::fits_data()

@@ -395,7 +395,8 @@ void TestNetworkParsers::overlappingRanges()
     QFETCH(QString, range);
     CollectedFacts facts;
     RangesParser().parse(artifactOf(probe, {{{}, text}}), facts);
-    QCOMPARE(facts.all().size(), range.isEmpty() ? 0 : 1);
+    QCOMPARE(std::ranges::count(facts.all(), QStringLiteral("network.pod-range-overlap"), &Fact::key),
+             range.isEmpty() ? 0 : 1);
     if (!range.isEmpty()) {
         QCOMPARE(facts.all().first().subject, range);
     }
