@@ -262,6 +262,7 @@ std::optional<Problem> Analyzer::controllerProblem(const Object &controller) con
     const bool lacksReady = count("status.readyReplicas") < count("spec.replicas")
         || count("status.numberReady") < count("status.desiredNumberScheduled");
     return lacksReady && m_store.listing(u"Pod"_s, controller.ref.space) == Listing::Unknown
+            && m_store.all(u"Pod"_s, controller.ref.space).isEmpty()
         ? std::optional(Problem{PodsUnknown, controller.ref}.quote(controller, "status"))
         : std::nullopt;
 }

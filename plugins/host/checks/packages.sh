@@ -32,7 +32,7 @@ section needed
   [ -d "$plugin" ] || continue
   for each in "$plugin"/*; do [ -d "$each" ] && continue 2; done
   echo 'missing mount.nfs, which the NFS volume of a pod needs'
-  for each in apt-get dnf zypper; do [ ! -e "$ROOT/usr/bin/$each" ] || { echo "installer $each"; break; }; done
+  for each in apt-get dnf zypper; do [ -e "$ROOT/usr/bin/$each" ] && echo "installer $each" && break; done
   break
 done
 section automatic
