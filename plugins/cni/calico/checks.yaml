@@ -147,3 +147,10 @@ signatures:
     title: 'A calico-node pod or BGP session is still not ready'
     in: ['*']
     pattern: '\bcalico-node-\w+ +0/1 |\(x\d{2,} over .*calico/node is not ready|mesh\s*\|\s*(?:start|wait|down|stop)'
+
+  cni.calico.degraded:
+    component: tigera-operator
+    health: healthy
+    title: 'TigeraStatus reports a degraded Calico component'
+    in: [calico.resources, cni.agent-log]
+    pattern: '^tigerastatus \S+ Degraded |^\{"kind":"TigeraStatus".*"status":"True","type":"Degraded"'

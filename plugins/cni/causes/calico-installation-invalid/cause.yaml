@@ -11,7 +11,7 @@ why: >-
   them until they are.
 impact: 'Calico is not installed, or keeps its previous configuration.'
 diagnosis: 'The operator log or TigeraStatus shows a validation error.'
-excludedBy: cni.program-count exists and not seen cni.calico.installation-invalid within 5 minutes and not calico.degraded exists
+excludedBy: cni.program-count exists and not seen cni.calico.installation-invalid within 5 minutes and not seen cni.calico.degraded
 proof:
   any:
     - calico.degraded matches "Invalid Installation|Invalid computed|validating IP pool" and calico.agents-ready does not exist

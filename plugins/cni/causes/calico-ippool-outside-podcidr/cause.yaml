@@ -11,7 +11,7 @@ why: >-
   the operator deploys nothing: no calico-node and no CNI configuration.
 impact: calico-node is not deployed, so nodes stay NotReady and pods stay Pending.
 diagnosis: The Calico operator reports that the IP pool is outside the cluster pod CIDR.
-excludedBy: cni.program-count exists and not seen cni.calico.pool-outside within 20 minutes and not calico.degraded exists
+excludedBy: cni.program-count exists and not seen cni.calico.pool-outside within 20 minutes and not seen cni.calico.degraded
 proof:
   any:
     - calico.degraded matches "is not within the platform|missing required podSubnet" and calico.agents-ready does not exist

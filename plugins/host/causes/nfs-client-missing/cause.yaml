@@ -21,5 +21,5 @@ sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/120
 
 facts:
-  host.missing-storage-client: {type: text, from: [host.packages], pattern: '^missing (?P<value>\S+)'}
+  host.missing-storage-client: {type: text, from: [host.packages], pattern: '^missing (?P<value>[\w.]+)'}
   host.package-installer: {type: text, from: [host.packages], pattern: '^installer (?P<value>\S+)'}
