@@ -76,13 +76,13 @@ class Gordian:
         process = subprocess.Popen(["setsid", "--ctty", "--wait", self.cluster.program, *arguments], env=self.environment,
                                    stdin=theirs, stdout=theirs, stderr=theirs)
         os.close(theirs)
-        output, deadline = b"", time.monotonic() + COMMAND_SECONDS * self.cluster.slowdown
+        output, answered, deadline = b"", 0, time.monotonic() + COMMAND_SECONDS * self.cluster.slowdown
         try:
             with contextlib.suppress(OSError):  # how a terminal reports its end
                 while select.select([ours], [], [], max(0, deadline - time.monotonic()))[0]:
                     output += os.read(ours, 65536).replace(b"\r", b"")
-                    if (reply := self.reply_to(output[-300:].decode(errors="replace"), answers or {})) is not None:
-                        before_consent = before_consent and before_consent()
+                    if (reply := self.reply_to(output[answered:][-300:].decode(errors="replace"), answers or {})) is not None:
+                        before_consent, answered = before_consent and before_consent(), len(output)
                         os.write(ours, f"{reply}\n".encode())
             with contextlib.suppress(subprocess.TimeoutExpired):
                 process.wait(5)
