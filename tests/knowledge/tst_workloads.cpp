@@ -95,6 +95,7 @@ private slots:
     void relations();
     void aMessageFillsNoFix();
     void aFixOfTheSameNodeLeads();
+    void aRowExplainsNoOtherWorkload();
 
 private:
     Diagnosis diagnose(const Case &investigated) const
@@ -282,6 +283,22 @@ void TestWorkloads::aFixOfTheSameNodeLeads()
     QCOMPARE(mapped(found.causes, &CauseVerdict::id).mid(0, 2),
              QStringList({u"derived.workloads.held-by-lost-node"_s, u"node-down"_s}));
     QCOMPARE(found.causes.first().fixes.value(0).id, u"mark-node-out-of-service"_s);
+}
+
+void TestWorkloads::aRowExplainsNoOtherWorkload()
+{
+    const Diagnosis found = diagnoseText("NAMESPACE   NAME   READY   STATUS      RESTARTS   AGE\n"
+                                         "shop        db-0   0/1     Pending     0          3h\n"
+                                         "blog        wp-0   0/1     OOMKilled   4          3h\n");
+    QCOMPARE(found.causes.value(0).id, u"workload-oom-killed"_s);
+    QStringList explained;
+    for (const Finding &each : found.findings) {
+        if (found.causes.first().explains.contains(each.node + u'/' + each.id)) {
+            explained << each.says.in({});
+        }
+    }
+    QCOMPARE(explained.filter(u"blog/wp-0"_s).size(), 1);
+    QCOMPARE(explained.filter(u"shop/db-0"_s), QStringList());
 }
 
 QTEST_GUILESS_MAIN(TestWorkloads)

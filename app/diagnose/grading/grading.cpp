@@ -147,6 +147,13 @@ QVector<const Symptom *> Grader::explainedBy(const Candidate &candidate) const
     explained.removeIf([&](const Symptom *each) {
         return isOneWorkload && (!each->check || isAboutOthers(each->finding, candidate));
     });
+    // A pasted table can show several workloads that fail, each for its own reason.
+    const auto isCited = [&](const Symptom *each) {
+        return citesWorkload(candidate.evidence(), each->workload.section(u' ', 0, 0).section(u'/', 1));
+    };
+    if (isWorkload(candidate) && std::ranges::any_of(explained, isCited)) {
+        explained.removeIf([&](const Symptom *each) { return !each->workload.isEmpty() && !isCited(each); });
+    }
     for (const QString &node :
          isOneWorkload || verdict.node.isEmpty() ? m_facts.nodes() : QStringList{verdict.node}) {
         for (const Symptom *each : m_impact.symptomsOn(node)) {

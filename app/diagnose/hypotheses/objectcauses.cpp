@@ -272,7 +272,10 @@ void ObjectCauses::addSymptoms(QVector<Symptom> &symptoms)
     symptoms.removeIf([&](const Symptom &each) {
         const QString object = each.error ? each.error->object() : QString();
         const auto replacesIt = [&](const Group &group) {
-            return group.isGraded && (group.isAbout(each.workload) || group.isAbout(object));
+            // A bare name may be that of a namesake, so it counts only if the namespace is unknown.
+            const bool isUnambiguous = each.workload.isEmpty() || object.contains(u'/');
+            return group.isGraded
+                && (group.isAbout(each.workload) || (isUnambiguous && group.isAbout(object)));
         };
         return each.finding.component == m_component && !each.check
             && ((hasAllEvents && each.finding.node == m_source) || std::ranges::any_of(m_groups, replacesIt));
