@@ -127,7 +127,10 @@ list() {
   echo "{\"kind\":\"$1List\",\"complete\":$complete}"
   $complete && return
   # A custom resource may not be installed.
-  case $2 in /apis/*.*/*) case $(get --raw "$2" 2>&1 >/dev/null) in *'(NotFound)'*) return ;; esac ;; esac
+  case $2 in
+    /apis/*.k8s.io/*) ;;
+    /apis/*.*/*) case $(get --raw "$2" 2>&1 >/dev/null) in *'(NotFound)'*) return ;; esac ;;
+  esac
   # If not even the nodes can be listed, the other requests would only time out too.
   incomplete failed "$1" || [ "$1" != Node ] || exit 1
 }
