@@ -81,10 +81,15 @@ QString Narrator::sentenceOf(const QVector<const CauseVerdict *> &similar, const
     const bool isSame = std::ranges::all_of(similar, [&](const CauseVerdict *each) {
         return m_words.in(forAllNodes(each->sentence)) == m_words.in(forAllNodes(first.sentence));
     });
+    // The node of such a cause only listed the object, and would run its fix.
+    const ObjectKind kind = first.fault.object.kind;
+    const bool isNodeless =
+        !first.fixes.isEmpty() && (kind == ObjectKind::ApiObject || kind == ObjectKind::ApiField);
     QString whole;
     for (const LocalizedText &text :
          {forAllNodes(isSame ? first.sentence : first.title), forAllNodes(first.title)}) {
-        const bool lacksNodes = investigated().nodes.size() > 1 && !m_words.in(text).contains(names);
+        const bool lacksNodes =
+            !isNodeless && investigated().nodes.size() > 1 && !m_words.in(text).contains(names);
         const QString prefix = lacksNodes ? QString(names + QLatin1String(": ")) : QString();
         if (const auto rest = fitted(text, kHeadlineLimit - prefix.size(), m_words.phrases().language())) {
             return prefix + *rest;
