@@ -15,7 +15,11 @@ namespace {
 QString promptFor(const FixOption &option, Terminal &terminal, const Phrases &phrases)
 {
     terminal.say(laidOut(questionLines(option, phrases), {}).trimmed());
-    const QString typed = terminal.ask(CliText::tr("Your answer for %1 (empty to cancel):").arg(option.id));
+    const QString prompt = CliText::tr("Your answer for %1 (empty to cancel):").arg(option.id);
+    if (option.isSecret) {
+        return QString::fromUtf8(terminal.askSecret(prompt, false).value_or(Secret()).reveal());
+    }
+    const QString typed = terminal.ask(prompt);
     return option.candidates.contains(typed) ? typed : option.candidates.value(typed.toInt() - 1, typed);
 }
 
@@ -27,13 +31,23 @@ std::optional<Answers> askForAnswers(const QVector<FixOption> &options, const La
     Answers answers{withKnownValues(options, given), {}};
     for (const FixOption &option : options) {
         QString &answer = answers.all[option.id];
-        if (answer.isEmpty()) {
+        if (option.isSecret && !answer.isEmpty()) {
+            // Command lines are printed and logged.
+            const auto contents = valueOfAnswer({.id = option.id, .title = {}, .isFile = true}, answer);
+            answer = contents.value_or(QString()).section(u'\n', 0, 0).remove(u'\r');
+        } else if (answer.isEmpty()) {
             answer = promptFor(option, terminal, phrases);
-            answers.typed += u' ' + shellLine({QStringLiteral("--set"), option.id + u'=' + answer});
+            answers.typed += option.isSecret
+                ? QString()
+                : QString(u' ' + shellLine({QStringLiteral("--set"), option.id + u'=' + answer}));
         }
         if (answer.isEmpty()) {
-            terminal.say(CliText::tr("No changes were made. To answer without a prompt, add --set %1=VALUE.")
-                             .arg(option.id));
+            terminal.say(
+                (option.isSecret
+                     ? CliText::tr("No changes were made. To answer without a prompt, save the answer in a "
+                                   "file and add --set %1=FILE.")
+                     : CliText::tr("No changes were made. To answer without a prompt, add --set %1=VALUE."))
+                    .arg(option.id));
             return std::nullopt;
         }
         if (const auto value = valueOfAnswer(option, answer); !value) {

@@ -148,6 +148,8 @@ AgentCall callForAction(const Instruction &instruction, const Plan &plan)
         return {"gr_note", {id, "done", number}, kShortCallSeconds};
     case Do::CheckIfRan:
         return {"gr_ran", {id, 'a' + number}, action.seconds};
+    case Do::WriteSecret:
+        return {"gr_store", {id, "backup/secret", plan.secret.reveal().toBase64()}, kShortCallSeconds};
     case Do::ReadOutbox:
         return {"gr_outbox", {id}, kFileSeconds};
     case Do::ResetCommand:

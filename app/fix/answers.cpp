@@ -4,6 +4,7 @@
 #include "fix/answers.h"
 
 #include "core/fixing/templates.h"
+#include "core/lists.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -71,11 +72,21 @@ Labels withKnownValues(const QVector<FixOption> &options, Labels answers)
 
 Result<QString> valueOfAnswer(const FixOption &option, const QString &answer)
 {
+    if (option.isSecret && option.accepts(answer)) {
+        return QString(kSecretFile);
+    }
     const Result<QString> value = option.isFile && !answer.isEmpty() ? contentsOf(answer) : answer;
     if (value && !(option.accepts(*value) && (option.isFile || answer.isEmpty() || isPlainAnswer(answer)))) {
-        return failure(ErrorCode::InvalidAnswer, option.id, {{QStringLiteral("path"), answer}});
+        return failure(ErrorCode::InvalidAnswer, option.id,
+                       {{QStringLiteral("path"), option.isSecret ? QString() : answer}});
     }
     return value;
+}
+
+Secret secretAnswer(const QVector<FixOption> &options, const Labels &answers)
+{
+    const FixOption *option = findBy(options, true, &FixOption::isSecret);
+    return option ? Secret(answers.value(option->id).toUtf8()) : Secret();
 }
 
 Result<Fix> answered(Fix fix, const Labels &answers)
@@ -87,7 +98,7 @@ Result<Fix> answered(Fix fix, const Labels &answers)
         if (!value) {
             return tl::unexpected<Error>(value.error());
         }
-        insertAnswer(fix, option, all.value(option.id), *value);
+        insertAnswer(fix, option, option.isSecret ? *value : all.value(option.id), *value);
     }
     return fix;
 }

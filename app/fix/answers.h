@@ -6,15 +6,19 @@
 
 #include "core/fixing/fix.h"
 #include "core/result.h"
+#include "core/secret.h"
 
 namespace gordian {
 
 /// `answers`, and the values that the diagnosis knows for the other options.
 Labels withKnownValues(const QVector<FixOption> &options, Labels answers);
 
-/// What `answer` stands for: itself, or the contents of the file that it names. Errors: InvalidAnswer,
-/// FileNotReadable, TooLarge.
+/// What `answer` stands for: itself, the contents of the file that it names, or kSecretFile. Errors:
+/// InvalidAnswer, FileNotReadable, TooLarge.
 Result<QString> valueOfAnswer(const FixOption &option, const QString &answer);
+
+/// The answer that answered() leaves out; empty if no option is secret.
+Secret secretAnswer(const QVector<FixOption> &options, const Labels &answers);
 
 /// `fix` without options: their placeholders are filled in. Errors: as valueOfAnswer().
 Result<Fix> answered(Fix fix, const Labels &answers);

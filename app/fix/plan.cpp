@@ -60,7 +60,8 @@ inline constexpr auto kFields<Plan> = recordfields::all(
     fieldOf<FieldForm::IfSet>("participants", &Plan::participants),
     fieldOf<FieldForm::IfSet>("recovery", &Plan::recovery),
     fieldOf<FieldForm::IfSet>("impacts", &Plan::impacts),
-    fieldOf<FieldForm::IfSet>("verifications", &Plan::verifications));
+    fieldOf<FieldForm::IfSet>("verifications", &Plan::verifications),
+    fieldOf<FieldForm::Omitted>("secret", &Plan::secret));
 
 namespace {
 

@@ -10,6 +10,7 @@
 #include "core/fixing/fixrun.h"
 #include "core/node.h"
 #include "core/result.h"
+#include "core/secret.h"
 
 #include <QDateTime>
 
@@ -92,6 +93,7 @@ struct Plan {
     RecoveryTerms recovery;
     QVector<NodeImpact> impacts; ///< only of the nodes on which it disrupts something
     QVector<NodeVerification> verifications; ///< empty: `fix.verification` runs on `node`
+    Secret secret; ///< for kSecretFile; neither saved nor hashed, so a resumed plan lacks it
 
     QVector<Node> nodes() const { return QList{node} + peers; }
     int enlist(const Node &added); ///< its index in nodes(), to which it is added if necessary

@@ -103,6 +103,9 @@ Recipe toApply(const FixRun &fixRun, int action)
         break;
     case Action::Kind::Command:
     case Action::Kind::ApiEdit:
+        result += what.command.contains(kSecretFile) && !fixRun.plan.secret.isEmpty()
+            ? Recipe{{Do::WriteSecret, action}}
+            : Recipe();
         result += what.isGuarded ? Recipe{{Do::Arm, action}, {Do::RunCommand, action}, {Do::Disarm, action}}
                                  : Recipe{{Do::RunCommand, action}};
         result += forEachPath(Do::ReadAfter, fixRun, action);

@@ -32,6 +32,7 @@ public:
         RunUnit,
         Confirm, ///< pauses at the point of no return
         ReadOutbox, ///< of `node`
+        WriteSecret, ///< Plan::secret
         WriteInbox, ///< with what ReadOutbox returned; `place`: the sender
         ResetCommand, ///< retries a failed step of a recovery
         Arm, ///< the node undoes the command unless Disarm arrives

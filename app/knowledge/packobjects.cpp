@@ -126,7 +126,7 @@ QVector<FixOption> TemplateReader::readOptions(const Cursor &at, const QVector<E
 {
     QVector<FixOption> options;
     for (const Cursor &item : oneOrMore(at, "ask")) {
-        if (!item.object({"id", "question", "candidates", "notes", "pattern", "file", "value"})) {
+        if (!item.object({"id", "question", "candidates", "notes", "pattern", "file", "value", "secret"})) {
             continue;
         }
         FixOption &option = options.emplace_back();
@@ -138,6 +138,10 @@ QVector<FixOption> TemplateReader::readOptions(const Cursor &at, const QVector<E
         option.candidates = item.texts("candidates");
         option.pattern = item.text("pattern");
         option.isFile = item.flag("file", false);
+        option.isSecret = item.flag("secret", false);
+        if (option.isSecret && std::ranges::count(options, true, &FixOption::isSecret) > 1) {
+            item.error(QStringLiteral("is the second secret of its fix"));
+        }
         if (item.has("notes")) {
             option.notes.insert(QString(),
                                 readReference(item, "notes", Reference::Kind::Fact, m_notes.references));

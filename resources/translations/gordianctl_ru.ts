@@ -1022,6 +1022,10 @@ Run it? (yes/no)</source>
         <translation>Автоматического исправления нет. Ничего не изменено.</translation>
     </message>
     <message>
+        <source>No changes were made. To answer without a prompt, save the answer in a file and add --set %1=FILE.</source>
+        <translation>Изменения не внесены. Чтобы ответить без запроса, сохраните ответ в файле и добавьте --set %1=ФАЙЛ.</translation>
+    </message>
+    <message>
         <source>No changes were made. To answer without a prompt, add --set %1=VALUE.</source>
         <translation>Ничего не изменено. Чтобы ответить без запроса, добавьте --set %1=VALUE.</translation>
     </message>

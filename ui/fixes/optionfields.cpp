@@ -44,8 +44,10 @@ QWidget *OptionFields::makeField(const FixOption &option)
     text->setObjectName(QStringLiteral("answer"));
     text->setAccessibleName(safeText(option.title.in(m_language)));
     text->setPlaceholderText(option.isRequired ? option.id : tr("%1 (optional)").arg(option.id));
-    connect(text, &QLineEdit::textChanged, this,
-            [this, id = option.id](const QString &typed) { setAnswer(id, typed); });
+    text->setEchoMode(option.isSecret ? QLineEdit::Password : QLineEdit::Normal);
+    connect(text, &QLineEdit::textChanged, this, [this, option](const QString &typed) {
+        setAnswer(option.id, option.isSecret ? typed : typed.trimmed());
+    });
     for (const QString &candidate : option.candidates) {
         const QString title =
             safeText(QStringLiteral("%1  %2").arg(candidate, option.notes.value(candidate)).trimmed());
@@ -69,7 +71,7 @@ QWidget *OptionFields::makeField(const FixOption &option)
 
 void OptionFields::setAnswer(const QString &id, const QString &text)
 {
-    m_answers.insert(id, text.trimmed());
+    m_answers.insert(id, text);
     emit changed();
 }
 

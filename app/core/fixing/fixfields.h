@@ -36,10 +36,10 @@ inline constexpr auto kFields<Action> = recordfields::all(
     fieldOf<FieldForm::IfSet>("isOnControlPlane", &Action::isOnControlPlane));
 
 template <>
-inline constexpr auto kFields<FixOption> = recordfields::all(&FixOption::id, &FixOption::title,
-                                                             &FixOption::isRequired, &FixOption::candidates,
-                                                             &FixOption::notes, &FixOption::pattern,
-                                                             &FixOption::isFile, &FixOption::value);
+inline constexpr auto
+    kFields<FixOption> = recordfields::all(&FixOption::id, &FixOption::title, &FixOption::isRequired,
+                                           &FixOption::candidates, &FixOption::notes, &FixOption::pattern,
+                                           &FixOption::isFile, &FixOption::value, &FixOption::isSecret);
 
 template <>
 inline constexpr auto kFields<Verification> = recordfields::all(

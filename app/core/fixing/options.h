@@ -25,11 +25,15 @@ struct FixOption {
     QString pattern = {};
     bool isFile = false; ///< the user names a file on the workstation, and its contents are the answer
     QString value = {}; ///< the diagnosis knows the answer, so nothing is asked
+    bool isSecret = false; ///< the answer is never shown or saved; the placeholder becomes kSecretFile
 
     bool accepts(const QString &answer) const;
 
     friend bool operator==(const FixOption &, const FixOption &) = default;
 };
+
+/// Where a command finds the secret answer. Only root can read it, until the command has ended.
+inline constexpr QLatin1String kSecretFile("\"$KEEP/secret\"");
 
 /// "option.ID"
 QString placeholderOf(const FixOption &option);

@@ -168,6 +168,7 @@ gr_wait() {
 }
 
 gr_close() {
+    rm -f "$gr_top/$1/backup/secret" "$gr_top/$1/backup/secret.new"
     [ "$(gr_owner)" = "$1" ] || return 0
     rm -rf "$gr_top/lock"
     gr_sync "$gr_top"
@@ -373,6 +374,7 @@ gr_run() {
             echo 125 >"$r.new" && gr_me $$ >"$r.pid" || exit
             timeout -k 5 "$t" sh -c "$x" </dev/null >>"$r.out" 2>&1
             e=$?
+            rm -f "$KEEP/secret"
             ! gx_denied "$GORDIAN_PROBE" || { printf "\n%s\n" "$gt_why" >>"$r.out"; e=122; }
             while [ $# -gt 1 ]; do
                 gr_digest "$2" >"$KEEP/$1.after"

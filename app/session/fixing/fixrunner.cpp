@@ -177,6 +177,7 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix, const La
         parts.append(draftOf(cause, *complete, *record, m_investigation.diagnosis()));
     }
     Plan &first = parts.first();
+    first.secret = secretAnswer(fix.options, answers);
     predictOutcome(first, findingsClearedBy(fix, cause, m_investigation.diagnosis().causes),
                    m_investigation.diagnosis());
     m_incidents.insert(

@@ -6,9 +6,11 @@
 
 #include "fixsandbox.h"
 
+#include "fix/answers.h"
 #include "fix/etcdsnapshot.h"
 #include "support/kubeadm.h"
 
+#include <QDirIterator>
 #include <QtTest>
 
 #include <ctime>
@@ -90,6 +92,7 @@ private slots:
     void lostLabelFailsBackup();
     void rollbackRemovesCreatedDirectory();
     void rollbackIsVerified();
+    void aSecretAnswerIsNeverSaved();
     void clockJumpDoesNotPassVerification();
     void backsUpEtcdFirst_data();
     void backsUpEtcdFirst();
@@ -256,6 +259,32 @@ void TestFixRunSafety::rollbackIsVerified()
 
     scene.put(services, "up kubelet\nup etcd\n");
     QCOMPARE(scene.proceed(plan.id, Way::Undo).end.value().state, FixRunState::RolledBack);
+}
+
+void TestFixRunSafety::aSecretAnswerIsNeverSaved()
+{
+    const Labels answers{{QStringLiteral("password"), QStringLiteral(" pl4nted '$(reboot)")}};
+    FixSandbox scene;
+    Fix fix = scene.fix();
+    fix.options = {{.id = QStringLiteral("password"), .title = {}, .isRequired = true, .isSecret = true}};
+    Action use;
+    use.command = QStringLiteral("base64 {option.password} >%1").arg(scene.path(QStringLiteral("received")));
+    use.undo = fix.verification.command = QStringLiteral("true");
+    fix.actions = {use};
+    Plan plan = scene.plan(answered(fix, answers).value());
+    plan.secret = secretAnswer(fix.options, answers);
+    QCOMPARE(scene.begin(plan).end.value().state, FixRunState::Applied);
+    QCOMPARE(QByteArray::fromBase64(scene.text(QStringLiteral("received"))), answers.first().toUtf8());
+    QVERIFY(!planToJson(plan).contains("pl4nted"));
+    for (const QString &directory : {scene.journalDirectory(), scene.nodeDirectory()}) {
+        QDirIterator files(directory, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+        QVERIFY(files.hasNext());
+        while (files.hasNext()) {
+            QFile file(files.next());
+            QVERIFY2(file.open(QIODevice::ReadOnly) && !file.readAll().contains("pl4nted"),
+                     qPrintable(file.fileName()));
+        }
+    }
 }
 
 void TestFixRunSafety::clockJumpDoesNotPassVerification()
