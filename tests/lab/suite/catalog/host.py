@@ -36,7 +36,7 @@ class NodeMemoryExhausted(Incident):
     def plan(self):
         self.application = self.answers["workload"] = self.pick_application()
         self.replicas = self.pick("pods", [3, 4])
-        return self.cause(f"api deployment {self.application}", ["w1"], r"(?i)(node|w1|host).*(out of memory|low on memory|memory ?pressure|memory.*(full|exhausted))",
+        return self.cause(f"api deployment {self.application}", [], r"(?is)\A(?=.*\bw1\b).*(node|w1|host).*(out of memory|low on memory|memory ?pressure|memory.*(full|exhausted))",
                           "control-plane-oom", "resources killed not-ready probe pending cpu-starvation")
 
     def happen(self):
