@@ -6,6 +6,8 @@
 #include "core/json.h"
 #include "kube/volumes.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace gordian::kube {
@@ -131,6 +133,12 @@ const Object *Container::eventAbout(const QString &reason, const QString &text) 
 Problem Container::pullProblem(const Json &waiting) const
 {
     Problem problem = problemWith(ImagePull, "image");
+    static const QRegularExpression registry(uR"(^[\w-]+[.:][\w.:-]+(?=/))"_s);
+    problem.detail = registry.match(problem.actual).captured();
+    // Of several, any may be meant for this registry.
+    if (const Json::array_t &secrets = listOf(m_pod.json(), "spec.imagePullSecrets"); secrets.size() == 1) {
+        problem.related = {u"Secret"_s, m_pod.ref.space, textAt(secrets.front(), "name")};
+    }
     // Before Kubernetes 1.32, the status of a pull that is backing off does not say why it failed.
     const QString said = textAt(waiting, "message");
     const bool lacksReason =

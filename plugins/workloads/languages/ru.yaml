@@ -1280,8 +1280,6 @@ texts:
     ru: 'Исправьте адрес или удалите EndpointSlice и задайте сервису селектор.'
   - en: 'Start {machine} if you can. Otherwise, make sure that it is powered off, then mark it as out of service.'
     ru: 'Запустите {machine}, если это возможно. Иначе убедитесь, что узел выключен, и пометьте его как выведенный из эксплуатации.'
-  - en: "{machine} does not respond, and is probably out of memory; {object} started there last, without a memory limit"
-    ru: "{machine} не отвечает: вероятно, закончилась память; последним там запущен {object}, без лимита памяти"
   - en: "Its kernel accepts connections, but neither sshd nor the kubelet answers. A saturated disk looks the same."
     ru: "Ядро узла принимает соединения, но ни sshd, ни kubelet не отвечают. Перегруженный диск выглядит так же."
   - en: "{object} has too few Ready pods"
@@ -1290,3 +1288,25 @@ texts:
     ru: "его поды и их события"
   - en: "{workload} does not scale its target"
     ru: "{workload} не масштабирует свою цель"
+  - en: 'It replaces what the Secret holds. Whoever can create a pod in {match.namespace} can read the password, so use one that can only pull.'
+    ru: 'Содержимое секрета будет заменено. Пароль сможет прочитать каждый, кто может создать под в {match.namespace}, поэтому выберите такой, который позволяет только скачивать образы.'
+  - en: 'What is its password or token?'
+    ru: 'Какой у него пароль или токен?'
+  - en: '{machine} hangs, probably out of memory: {object} has no memory limit'
+    ru: '{machine} завис, вероятно, из-за нехватки памяти: у {object} нет лимита памяти'
+  - en: 'Stop {object}, which started last on that node.'
+    ru: 'Остановите {object}: он запустился на этом узле последним.'
+  - en: 'The application stops.'
+    ru: 'Приложение остановится.'
+  - en: 'If {machine} does not recover within a few minutes, restart it from its console or hypervisor.'
+    ru: 'Если {machine} не восстановится за несколько минут, перезапустите его из консоли или гипервизора.'
+  - en: 'Save a registry login in {match.related}'
+    ru: 'Сохранить учётные данные реестра в {match.related}'
+  - en: 'Which user name may pull {match.actual}?'
+    ru: 'Какому пользователю разрешено скачивать {match.actual}?'
+  - en: 'Which registry server has {match.actual}?'
+    ru: 'На каком сервере реестра хранится {match.actual}?'
+  - en: 'Create or update the Secret with the login for {option.registry}.'
+    ru: 'Создать или обновить секрет с учётными данными для {option.registry}.'
+  - en: 'no pod waits for the image'
+    ru: 'ни один под не ждёт этот образ'

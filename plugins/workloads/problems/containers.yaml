@@ -276,9 +276,14 @@ errors:
     problem: node-stalled
     suspected: true
     ends: true
-    title: '{machine} does not respond, and is probably out of memory; {object} started there last, without a memory limit'
+    title: '{machine} hangs, probably out of memory: {object} has no memory limit'
     why: Its kernel accepts connections, but neither sshd nor the kubelet answers. A saturated disk looks the same.
+    # No fix: the kubelet would have to stop the pods, and a rollback would start them again.
     steps:
+      - text: 'Stop {object}, which started last on that node.'
+        command: 'kubectl -n {match.namespace} scale {match.target} --replicas=0'
+        risk: The application stops.
+      - text: 'If {machine} does not recover within a few minutes, restart it from its console or hypervisor.'
       - text: 'Set a memory limit that the node can provide, or run fewer replicas there.'
         command: 'kubectl -n {match.namespace} edit {match.target}'
         risk: The pods of the workload are replaced.

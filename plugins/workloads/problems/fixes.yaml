@@ -39,6 +39,59 @@ fixes:
       - {text: 'Set the image to {option.image}.', api: *object, changes: [{set: ['{match.path}'], to: '{option.image}'}]}
     verify: *rolled-out
 
+  set-pull-secret:
+    causes: [derived.workloads.pull-secret-absent, derived.workloads.registry-login-refused]
+    title: Save a registry login in {match.related}
+    effect: It replaces what the Secret holds. Whoever can create a pod in {match.namespace} can read the password, so use one that can only pull.
+    risk: moderate
+    ask:
+      - {id: registry, question: 'Which registry server has {match.actual}?', value: '{match.detail}', pattern: '[\w.:/-]+'}
+      - {id: username, question: 'Which user name may pull {match.actual}?', pattern: '\w[\w@%+=,./-]*'}
+      - {id: password, question: 'What is its password or token?', pattern: '.+', secret: true}
+    actions:
+      - text: Create or update the Secret with the login for {option.registry}.
+        onControlPlane: true
+        # A tenant can list any Secret as a pull secret.
+        check: |
+          field() { {use:kubectl} -n {match.namespace} get secret {match.related-name} --ignore-not-found -o "jsonpath=$1"; }
+          type=$(field '{.type}') && config=$(field '{.data.\.dockerconfigjson}') || exit
+          case $type in '' | *dockerconfigjson) ;; *) echo 'this Secret is no pull secret'; exit 1 ;; esac
+          ! echo "$config" | base64 -d | tr -d ' \t\n' | grep -o '"[^"]*":[{]' | grep -qvF -e '"auths"' -e \"{option.registry}\" ||
+            { echo 'this Secret has a login for another registry'; exit 1; }
+        run: |
+          ask() { {use:kubectl} -n {match.namespace} "$@"; }
+          [ -s {option.password} ] || { echo 'a password is never saved: apply the fix again'; exit 1; }
+          login=$(printf %s: {option.username} | cat - {option.password} | base64 -w 0)
+          config=$(printf '{ "auths": { "%s": { "auth": "%s" } } }' {option.registry} "$login" | base64 -w 0)
+          ask get secret {match.related-name} --ignore-not-found -o 'jsonpath={.data}' >"$KEEP/data" || exit
+          if [ -s "$KEEP/data" ]; then
+            printf '{ "data": { ".dockerconfigjson": "%s" } }' "$config" |
+              ask patch secret {match.related-name} --patch-file /dev/stdin -o 'jsonpath={.metadata.resourceVersion}'
+          else
+            printf '{ "apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/dockerconfigjson", "metadata": { "name": "%s" },
+              "data": { ".dockerconfigjson": "%s" } }' {match.related-name} "$config" | ask create -f - -o 'jsonpath={.metadata.resourceVersion}'
+          fi >"$KEEP/version"
+        undo: |
+          ask() { {use:kubectl} -n {match.namespace} "$@"; }
+          [ -s "$KEEP/version" ] || exit 0
+          now=$(ask get secret {match.related-name} --ignore-not-found -o 'jsonpath={.metadata.resourceVersion}') || exit
+          case $now in '') exit 0 ;; "$(cat "$KEEP/version")") ;; *) echo 'the Secret has been changed since'; exit 1 ;; esac
+          if [ -s "$KEEP/data" ]; then
+            printf '{ "data": %s }' "$(cat "$KEEP/data")" | ask patch secret {match.related-name} --patch-file /dev/stdin
+          else
+            ask delete secret {match.related-name}
+          fi && rm "$KEEP/version"
+    verify:
+      says: no pod waits for the image
+      command: |
+        waits=$({use:kubectl} -n {match.namespace} get pods -o go-template --template='{{ range .items }}
+          {{ range .status.initContainerStatuses }}{{ .image }} {{ .state }} {{ end }}
+          {{ range .status.containerStatuses }}{{ .image }} {{ .state }}
+          {{ end }}{{ end }}') || exit
+        ! echo "$waits" | grep -F {match.actual}' ' | grep -qE 'reason:(ErrImage|Image|ContainerCreating)'
+      stable: 10
+      within: 360 # the kubelet waits up to five minutes between two pulls
+
   set-probe-port:
     causes: [derived.workloads.probe-on-closed-port]
     title: Set the port of the {match.detail} probe of {match.object} to {match.replacement}
@@ -58,7 +111,7 @@ fixes:
     verify: *rolled-out
 
   stop-workload:
-    causes: [derived.workloads.stalled-node, derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
+    causes: [derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
     title: Scale {match.object} to 0
     effect: The application stops, and the node gets its memory back. Give it a memory limit before you start it again.
     risk: high
