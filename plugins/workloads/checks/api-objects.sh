@@ -128,8 +128,8 @@ list() {
   $complete && return
   # A custom resource may not be installed.
   case $2 in
-    /apis/*.k8s.io/*) ;;
-    /apis/*.*/*) case $(get --raw "$2" 2>&1 >/dev/null) in *'(NotFound)'*) return ;; esac ;;
+  /apis/*.k8s.io/*) ;;
+  /apis/*.*/*) case $(get --raw "$2" 2>&1 >/dev/null) in *'(NotFound)'*) return ;; esac ;;
   esac
   # If not even the nodes can be listed, the other requests would only time out too.
   incomplete failed "$1" || [ "$1" != Node ] || exit 1
