@@ -6,6 +6,7 @@
 // assume the assertions, and "[[[" triggers one (3.3.0). This header turns them into ordinary errors, so
 // never include toml++ directly. Any thread.
 
+#include <algorithm>
 #include <stdexcept>
 #include <string_view>
 
@@ -32,6 +33,10 @@ namespace gordian {
 /// Throws only toml::parse_error on invalid input.
 inline toml::table parseToml(std::string_view text)
 {
+    // The library limits the nesting of values, but follows dotted keys until the stack overflows.
+    if (constexpr int kMaxDots = 5000; std::ranges::count(text, '.') > kMaxDots) {
+        throw toml::parse_error("too many keys", toml::source_position{1, 1});
+    }
     try {
         return toml::parse(text);
     } catch (const toml::parse_error &) {
