@@ -11,6 +11,7 @@
 #include "core/result.h"
 #include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
+#include "knowledge/stateitem.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -77,6 +78,7 @@ public:
     const QVector<Question> &questions() const { return m_questions; } ///< in the order to ask them
     const QVector<ProvenanceRule> &provenance() const { return m_provenance; } ///< the first match decides
     const QVector<OverviewItem> &overview() const { return m_overview; } ///< by their order
+    const QVector<StateItem> &state() const { return m_state; }
     /// The one named `id`, else the default; if none exist, it has no paths.
     const Distribution &distribution(const QString &id = {}) const;
     /// A distribution defines this path: "path.pki".
@@ -113,6 +115,7 @@ private:
     QVector<Question> m_questions;
     QVector<ProvenanceRule> m_provenance;
     QVector<OverviewItem> m_overview;
+    QVector<StateItem> m_state;
     QHash<QString, qsizetype> m_componentAt;
     QHash<QString, qsizetype> m_probeAt;
     QHash<QString, qsizetype> m_factAt;

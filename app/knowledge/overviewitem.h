@@ -39,8 +39,6 @@ enum class OverviewField {
     FsyncMs,
     Alarms,
     Certificates,
-    Setting,
-    Settings,
 };
 
 struct OverviewItem {
@@ -51,13 +49,9 @@ struct OverviewItem {
     QString fact; ///< of all others
     QStringList subjects; ///< globs with named paths; empty: all
     QString value; ///< of Pods: the facts to count
-    QString name; ///< of a Setting; of Settings, the prefix of each subject
     LocalizedText title; ///< of Certificates
-    bool perRole = false; ///< of Settings: control plane nodes may differ from workers
-    bool complete = false; ///< of Settings: one that the output does not list is not set
     bool optional = false; ///< of Certificates: the cluster usually works after they expire
     LocalizedText renewal; ///< of Certificates: who renews them
-    QStringList upgradeChanges; ///< of settings: globs of the names that an upgrade is expected to change
 };
 
 } // namespace gordian

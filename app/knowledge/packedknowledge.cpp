@@ -25,7 +25,8 @@ struct KnowledgeParts {
                         knowledge.m_probeConditions, knowledge.m_facts, knowledge.m_signatures,
                         knowledge.m_checks, knowledge.m_causes, knowledge.m_cycles, knowledge.m_fixes,
                         knowledge.m_errorPatterns, knowledge.m_questions, knowledge.m_provenance,
-                        knowledge.m_settings, knowledge.m_overview, knowledge.m_recoveries);
+                        knowledge.m_settings, knowledge.m_overview, knowledge.m_state,
+                        knowledge.m_recoveries);
     }
     static QVector<Signature> &signatures(KnowledgeBase &knowledge) { return knowledge.m_signatures; }
     static void index(KnowledgeBase &knowledge) { knowledge.index(); }

@@ -140,16 +140,17 @@ void PackLoader::sortRecords()
     sort(m_knowledge.m_errorPatterns, byOrder);
     sort(m_knowledge.m_questions, byOrder);
     sort(m_knowledge.m_overview, byOrder);
+    sort(m_knowledge.m_state, [](const StateItem &item) { return item.id; });
     sort(m_knowledge.m_recoveries, byOrder);
 }
 
 void PackLoader::readPack(const Cursor &pack)
 {
-    if (!pack.object({"schema",     "pack",          "components",   "probes",        "facts",
-                      "signatures", "checks",        "causes",       "cycles",        "fixes",
-                      "errors",     "commands",      "actions",      "verifications", "language",
-                      "texts",      "distributions", "questions",    "provenance",    "settings",
-                      "overview",   "recoveries",    "recoveryParts"})) {
+    if (!pack.object({"schema",     "pack",          "components",    "probes",        "facts",
+                      "signatures", "checks",        "causes",        "cycles",        "fixes",
+                      "errors",     "commands",      "actions",       "verifications", "language",
+                      "texts",      "distributions", "questions",     "provenance",    "settings",
+                      "overview",   "recoveries",    "recoveryParts", "state"})) {
         return;
     }
     pack.require("schema");
@@ -163,6 +164,7 @@ void PackLoader::readPack(const Cursor &pack)
             QStringLiteral("must be \"%1\", the plugin's directory").arg(pack.place().pack));
     }
     m_knowledge.m_provenance += readProvenanceRules(pack);
+    readStateItems(pack, m_notes, m_knowledge.m_state);
     using ReadOne = void (PackLoader::*)(const Cursor &);
     const std::pair<const char *, ReadOne> parts[] = {
         {"components", &PackLoader::readComponent},

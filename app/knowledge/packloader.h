@@ -64,6 +64,9 @@ bool isAction(const Cursor &at);
 /// The kinds of objects that a fix is written for, with globs for their names and values.
 QVector<Fault> readObjectSelectors(const Cursor &at);
 
+/// Appends to `items`, which has those of the packs before it.
+void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> &items);
+
 /// Once all packs are read.
 void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVector<Probe> &probes,
                        QVector<FixRule> &fixes, Problems &problems);

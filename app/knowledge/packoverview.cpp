@@ -11,10 +11,10 @@ void PackLoader::readOverviewItem(const Cursor &at)
         QStringLiteral("component datastore cluster-version control-plane ready address os version runtime "
                        "runtime-version load memory-total memory-available disk-percent pods uptime "
                        "member-name members leader learner raft-index database-size quota fsync-ms alarms "
-                       "certificates setting settings")
+                       "certificates")
             .split(u' ');
-    if (!at.object({"id", "shows", "order", "component", "fact", "subjects", "value", "name", "title",
-                    "perRole", "complete", "optional", "renewal", "upgradeChanges"})
+    if (!at.object({"id", "shows", "order", "component", "fact", "subjects", "value", "title", "optional",
+                    "renewal"})
         || !at.require("shows")) {
         return;
     }
@@ -37,14 +37,9 @@ void PackLoader::readOverviewItem(const Cursor &at)
     };
     item.subjects = at.texts("subjects");
     item.value = at.text("value", requiredIf(item.shows == OverviewField::Pods));
-    item.name = at.text(
-        "name", requiredIf(item.shows == OverviewField::Setting || item.shows == OverviewField::Settings));
     item.title = templates().sentence(at, "title", requiredIf(item.shows == OverviewField::Certificates), {});
-    item.perRole = at.flag("perRole", false);
-    item.complete = at.flag("complete", false);
     item.optional = at.flag("optional", false);
     item.renewal = templates().sentence(at, "renewal", Presence::Optional, {});
-    item.upgradeChanges = at.texts("upgradeChanges");
     m_knowledge.m_overview.append(item);
 }
 

@@ -8,6 +8,7 @@
 #include "core/fixing/fixfields.h"
 #include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
+#include "knowledge/stateitem.h"
 
 namespace gordian {
 
@@ -154,10 +155,19 @@ inline constexpr auto kFields<Expression> = recordfields::all(
     &Expression::hasPathPlaceholders);
 
 template <>
-inline constexpr auto kFields<OverviewItem> =
-    recordfields::all(&OverviewItem::id, &OverviewItem::shows, &OverviewItem::order, &OverviewItem::component,
-                      &OverviewItem::fact, &OverviewItem::subjects, &OverviewItem::value, &OverviewItem::name,
-                      &OverviewItem::title, &OverviewItem::perRole, &OverviewItem::complete,
-                      &OverviewItem::optional, &OverviewItem::renewal, &OverviewItem::upgradeChanges);
+inline constexpr auto kFields<OverviewItem> = recordfields::all(&OverviewItem::id, &OverviewItem::shows,
+                                                                &OverviewItem::order,
+                                                                &OverviewItem::component, &OverviewItem::fact,
+                                                                &OverviewItem::subjects, &OverviewItem::value,
+                                                                &OverviewItem::title, &OverviewItem::optional,
+                                                                &OverviewItem::renewal);
+
+template <>
+inline constexpr auto kFields<StateItem> = recordfields::all(&StateItem::id, &StateItem::kind,
+                                                             &StateItem::name, &StateItem::fact,
+                                                             &StateItem::subjects, &StateItem::probe,
+                                                             &StateItem::section, &StateItem::pattern,
+                                                             &StateItem::unless, &StateItem::perRole,
+                                                             &StateItem::perNode, &StateItem::upgradeChanges);
 
 } // namespace gordian

@@ -5,7 +5,7 @@
 
 #include "core/lists.h"
 #include "core/vertexstate.h"
-#include "overview/drift.h"
+#include "overview/nodefacts.h"
 
 #include <QVersionNumber>
 
@@ -204,10 +204,10 @@ QString oldestVersion(const QVector<NodeFacts> &nodes, Field field)
     return oldest.toString();
 }
 
-void summarizeCluster(const QVector<NodeFacts> &nodes, const KnowledgeBase &knowledge,
-                      ClusterOverview &overview)
+/// Only its version and its distribution.
+ClusterSnapshot softwareOn(const QVector<NodeFacts> &nodes, const KnowledgeBase &knowledge)
 {
-    ClusterSnapshot &snapshot = overview.snapshot;
+    ClusterSnapshot snapshot;
     const QString version = oldestVersion(nodes, Field::ClusterVersion);
     snapshot.kubernetesVersion = version.isEmpty() ? oldestVersion(nodes, Field::Version) : version;
     for (const NodeFacts &node : nodes) {
@@ -215,11 +215,7 @@ void summarizeCluster(const QVector<NodeFacts> &nodes, const KnowledgeBase &know
             snapshot.distribution = knowledge.distribution(node.record().distribution).name;
         }
     }
-    const auto next = std::ranges::find(overview.certificates, false, &CertificateExpiry::isOptional);
-    if (next != overview.certificates.end()) {
-        snapshot.certificateExpiry = next->time;
-        snapshot.certificateName = next->name.section(u'/', -1);
-    }
+    return snapshot;
 }
 
 } // namespace
@@ -227,10 +223,11 @@ void summarizeCluster(const QVector<NodeFacts> &nodes, const KnowledgeBase &know
 ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
 {
     const QVector<NodeFacts> nodes = NodeFacts::ofAllNodes(source, diagnosis, knowledge);
-    const QVector<NodeSettings> settings = readNodeSettings(nodes, knowledge);
+    QVector<NodeState> states = readNodeStates(source, diagnosis, knowledge);
     const QHash<QString, Health> healths = nodeHealths(diagnosis);
     const QHash<QString, bool> ready = readinessOf(nodes);
     ClusterOverview overview;
+    overview.snapshot = softwareOn(nodes, knowledge);
     overview.snapshot.time = collectionTime(source);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         NodeOverview node = describeNode(nodes.at(i));
@@ -239,7 +236,9 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
             node.isReady = ready.value(node.name);
         }
         overview.nodes.append(node);
-        overview.snapshot.nodes.emplace_back(settings.at(i).snapshot).health = node.health;
+        states[i].snapshot = {node.id, node.name, node.health, states.at(i).snapshot.groups};
+        states[i].role = node.role;
+        overview.snapshot.nodes.append(states.at(i).snapshot);
     }
     for (const OverviewItem &item : knowledge.overview()) {
         if (const Component *component = knowledge.component(item.component)) {
@@ -257,9 +256,24 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
             overview.certificates.append(each);
         }
     }
-    overview.drift = driftBetween(settings);
-    summarizeCluster(nodes, knowledge, overview);
+    overview.drift = driftBetween(states, knowledge);
+    const auto next = std::ranges::find(overview.certificates, false, &CertificateExpiry::isOptional);
+    if (next != overview.certificates.end()) {
+        overview.snapshot.certificateExpiry = next->time;
+        overview.snapshot.certificateName = next->name.section(u'/', -1);
+    }
     return overview;
+}
+
+ClusterSnapshot snapshotOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
+{
+    return overviewOf(source, diagnosis, knowledge).snapshot;
+}
+
+QString softwareOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
+{
+    const ClusterSnapshot found = softwareOn(NodeFacts::ofAllNodes(source, diagnosis, knowledge), knowledge);
+    return QString(found.distribution + u' ' + found.kubernetesVersion).trimmed();
 }
 
 } // namespace gordian

@@ -6,15 +6,11 @@
 // shows. A value that was not collected is empty, never zero. Strings come from nodes and are untrusted. A
 // pure function and plain values, any thread.
 
-#include "core/case.h"
-#include "core/clustersnapshot.h"
-#include "core/diagnosis.h"
+#include "state/diff.h"
 
 #include <optional>
 
 namespace gordian {
-
-class KnowledgeBase;
 
 struct NodeOverview {
     QString id;
@@ -72,23 +68,6 @@ struct CertificateExpiry {
     SourceRef source;
 };
 
-struct SettingValue {
-    QString value; ///< empty: not set
-    QStringList nodes; ///< names
-    SourceRef source; ///< on the first of them
-};
-
-struct ComparedSetting {
-    QString name;
-    QVector<SettingValue> values; ///< the most common first
-};
-
-/// The settings that are known on at least two nodes, by name.
-struct Drift {
-    QVector<ComparedSetting> different;
-    QVector<ComparedSetting> identical;
-};
-
 struct ClusterOverview {
     QStringList components; ///< the ones to summarize, each needed by the next
     QVector<NodeOverview> nodes; ///< in the order of the case
@@ -100,5 +79,8 @@ struct ClusterOverview {
 };
 
 ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge);
+ClusterSnapshot snapshotOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge);
+/// "kubeadm 1.34.1", or as much of it as is known. It is much quicker than the others.
+QString softwareOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge);
 
 } // namespace gordian

@@ -9,14 +9,6 @@ overview:
   etcd-quota: {shows: quota, fact: etcd.quota}
   etcd-fsync: {shows: fsync-ms, fact: etcd.fsync-p99-ms}
   etcd-alarms: {shows: alarms, fact: etcd.alarms}
-  etcd-version: {shows: setting, name: etcd, fact: etcd.version, upgradeChanges: [etcd]}
-  etcd-flags: {shows: settings, name: etcd, fact: etcd.tunable, upgradeChanges: ['etcd *initial-corrupt-check', 'etcd *watch-progress-notify-interval'], complete: true}
 
 facts:
   etcd.raft-index: {type: int, from: [etcd.status], section: status, pattern: '"raftIndex":(?P<value>\d+)'}
-  # Numbers, durations and booleans: other values belong to one member or may be secret.
-  etcd.tunable:
-    type: text
-    from: [etcd.manifest]
-    section: '*/etcd.yaml'
-    pattern: '^ +- ["\x27]?(?P<subject>--[a-z0-9-]+)=(?P<value>true|false|-?\d{1,12}(?:\.\d+)?(?:[hms][\dms]{0,6})?)["\x27]? *(?:#.*)?$'

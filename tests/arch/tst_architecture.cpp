@@ -45,7 +45,8 @@ const DependencyMap &appDependencies()
         {QStringLiteral("netfilter"), moduleSet("")},
         {QStringLiteral("network"), moduleSet("core netfilter")},
         {QStringLiteral("diagnose"), moduleSet("core sdk knowledge kube match network")},
-        {QStringLiteral("overview"), moduleSet("core guard knowledge")},
+        {QStringLiteral("state"), moduleSet("core guard knowledge")},
+        {QStringLiteral("overview"), moduleSet("core knowledge state")},
         {QStringLiteral("fix"), moduleSet("core guard transport collect casefile")},
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard kube")},
@@ -57,7 +58,7 @@ const DependencyMap &appDependencies()
         {QStringLiteral("session"),
          moduleSet(
              "core sdk guard transport collect knowledge diagnose fix inventory casefile drawing report "
-             "anonymize pluginhost demo overview network kube")},
+             "anonymize pluginhost demo overview state network kube")},
         {QStringLiteral("assistant"),
          moduleSet("core guard knowledge diagnose fix casefile report anonymize session network kube")},
         {QStringLiteral("cli"),

@@ -5,9 +5,10 @@
 
 #include "casefile/casestore.h"
 #include "cli/options/commandline.h"
+#include "core/lists.h"
 #include "diagnose/diagnose.h"
 #include "kube/risks.h"
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "pluginhost/pluginhost.h"
 #include "report/formats/brief.h"
 #include "report/formats/calendar.h"
@@ -34,6 +35,15 @@ class TestPreflight : public QObject {
     static Case saved(const char *name)
     {
         return CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
+    }
+    /// As `saved("upgrade")` was before its upgrade: the two labs differ in their addresses and their CAs.
+    static Case savedBeforeUpgrade()
+    {
+        Case older = saved("reboot");
+        for (Artifact &artifact : older.artifacts) {
+            artifact.output.replace("10.77.70.", "10.77.76.");
+        }
+        return older;
     }
     static QByteArray contentsOf(const char *name)
     {
@@ -222,12 +232,22 @@ private slots:
 
     void onlyAnUpgradeHasExpectedChanges()
     {
-        const ClusterSnapshot older = snapshot(saved("reboot"));
+        const ClusterSnapshot older = snapshot(savedBeforeUpgrade());
         const ClusterSnapshot newer = snapshot(saved("upgrade"));
         const ClusterComparison upgrade = compareChecks(older, newer, m_plugins.knowledge());
-        QCOMPARE(upgrade.expected.size(), 2);
-        QCOMPARE(upgrade.unexpected.value(0).setting, u"kube-scheduler --profiling"_s);
-        QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 3);
+        QCOMPARE(upgrade.expected.size(), 12); // two versions, three images and seven certificates
+        QCOMPARE(
+            mapped(upgrade.unexpected, &ObjectChange::label).join(u", ").remove(u"/etc/kubernetes/pki/"_s),
+            u"kube-scheduler --profiling, notAfter ca.crt, notAfter etcd/ca.crt, notAfter front-proxy-ca.crt"_s);
+        QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 16);
+    }
+
+    void aCleanClusterHasNoDrift()
+    {
+        const Case checked = saved("upgrade");
+        const Drift drift = overviewOf(checked, m_engine->diagnose(checked), m_plugins.knowledge()).drift;
+        QCOMPARE(mapped(drift.different, &ComparedSetting::name), QStringList());
+        QVERIFY(drift.identical.size() > 100);
     }
 
     void reportsShowTheComparison()
@@ -236,7 +256,7 @@ private slots:
         const Diagnosis before = m_engine->diagnose(older), after = m_engine->diagnose(newer);
         const ReportInput earlier{older, before, m_plugins.knowledge()};
         const QByteArray html = renderHtml({newer, after, m_plugins.knowledge(), {}, &earlier}, {});
-        QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 2"));
+        QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 12"));
     }
 
     void aFailureThatWasNotCheckedAgainMakesTheComparisonIncomplete()

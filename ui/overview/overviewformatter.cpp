@@ -5,7 +5,6 @@
 
 #include "core/overallhealth.h"
 #include "core/text/join.h"
-#include "overview/snapshot.h"
 
 #include <algorithm>
 
@@ -288,16 +287,16 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
         return table;
     }
     const ClusterComparison comparison = compareChecks(*baseline, m_overview.snapshot, knowledge);
-    const QVector<SettingChange> &found = comparison.unexpected;
+    const QVector<ObjectChange> &found = comparison.unexpected;
     table.detail = found.isEmpty() ? QString() : tr("%n change(s)", nullptr, int(found.size()));
     table.placeholder = tr("No changes in the settings that both checks collected.");
-    for (const SettingChange &change : found) {
+    for (const ObjectChange &change : found) {
         const QString before = settingValue(change.before);
         const QString after = settingValue(change.after);
         TableRow &row = table.rows.emplace_back();
-        row.heading = change.setting;
+        row.heading = change.label;
         row.toolTip =
-            QStringLiteral("%1: %2 → %3\n%4").arg(change.setting, before, after, change.nodes.join(u", "));
+            QStringLiteral("%1: %2 → %3\n%4").arg(change.label, before, after, change.nodes.join(u", "));
         row.cells = {textCell(nodeList(change.nodes), Style::Muted) + textCell(before, Style::Code)
                      + textCell(QStringLiteral("→"), Style::Muted) + textCell(after, Style::Changed)};
         const auto node = std::ranges::find(m_overview.nodes, change.nodes.first(), &NodeOverview::name);
@@ -309,8 +308,8 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
                           .arg(baseline->kubernetesVersion, m_overview.snapshot.kubernetesVersion);
         row.cells = {textCell(tr("Expected changes of the upgrade: %1").arg(comparison.expected.size()),
                               Style::Muted)};
-        for (const SettingChange &change : comparison.expected) {
-            row.toolTip += QStringLiteral("%1: %2 → %3\n").arg(change.setting, change.before, change.after);
+        for (const ObjectChange &change : comparison.expected) {
+            row.toolTip += QStringLiteral("%1: %2 → %3\n").arg(change.label, change.before, change.after);
         }
     }
     return table;

@@ -100,9 +100,11 @@ CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &late
 
 Json differenceAsJson(const CheckDifference &found)
 {
-    const auto change = [](const SettingChange &each) {
-        return Json{
-            {"setting", each.setting}, {"before", each.before}, {"after", each.after}, {"nodes", each.nodes}};
+    const auto change = [](const ObjectChange &each) {
+        return Json{{"setting", each.label},    {"kind", QString(nameOf(each.object.kind))},
+                    {"name", each.object.name}, {"in", each.object.in},
+                    {"before", each.before},    {"after", each.after},
+                    {"nodes", each.nodes}};
     };
     return {{"newFailures", found.appeared},
             {"resolvedFailures", found.resolved},
@@ -127,8 +129,8 @@ DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases
                     << list;
     };
     QStringList changes;
-    for (const SettingChange &each : found.settings.unexpected) {
-        const ClusterChange text = describeSettingChange(each.setting, each.nodes, each.before, each.after);
+    for (const ObjectChange &each : found.settings.unexpected) {
+        const ClusterChange text = describeSettingChange(each.label, each.nodes, each.before, each.after);
         changes << u"%1: %2"_s.arg(text.subject.in(phrases.language()), text.detail.in(phrases.language()));
     }
     addList(QT_TRANSLATE_NOOP("report", "New failures"), found.appeared);

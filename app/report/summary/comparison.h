@@ -4,7 +4,7 @@
 
 // What changed between two checks of a cluster. Texts are untrusted. Pure; any thread.
 
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "report/document/document.h"
 
 #include <nlohmann/json_fwd.hpp>

@@ -8,7 +8,7 @@
 #include "core/system.h"
 #include "core/untrustedfile.h"
 #include "inventory/inventory.h"
-#include "overview/snapshot.h"
+#include "state/diff.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -23,7 +23,7 @@ namespace gordian {
 
 namespace {
 
-constexpr int kClusterFormat = 1;
+constexpr int kClusterFormat = 2;
 constexpr qint64 kMaxClusterFileBytes = 64 * 1024 * 1024;
 
 tl::unexpected<Error> clusterError(ErrorCode code, const char *bound, const QString &name = {})
@@ -73,6 +73,20 @@ bool isValidClusterCheck(const ClusterCheck &check)
         && std::ranges::all_of(check.snapshot.nodes, isHealth, &NodeSnapshot::health);
 }
 
+/// Format 1 kept a few settings by their labels, which cannot be compared with objects.
+Json withoutOldSettings(Json value)
+{
+    if (value.is_object() && value.contains("completeGroups")) {
+        value.erase("completeGroups");
+        value.erase("settings");
+    } else if (value.is_structured()) {
+        for (Json &each : value) {
+            each = withoutOldSettings(std::move(each));
+        }
+    }
+    return value;
+}
+
 Result<SavedCluster> clusterFromJson(const Json &json)
 {
     if (integerAt(json, "format") > kClusterFormat) {
@@ -91,28 +105,11 @@ Result<SavedCluster> clusterFromJson(const Json &json)
     }
     // The reader replaces a mistyped value with a default, and the default of a health is "healthy".
     if (!std::ranges::all_of(cluster.history, isValidClusterCheck)
-        || JsonOf<QVector<ClusterCheck>>::write(cluster.history) != valueAt(json, "history")) {
+        || JsonOf<QVector<ClusterCheck>>::write(cluster.history)
+            != withoutOldSettings(valueAt(json, "history"))) {
         return failure(ErrorCode::Malformed, QStringLiteral("history"));
     }
     return cluster;
-}
-
-/// A change is reported even if the node was unreachable during the checks in between.
-ClusterSnapshot withLastKnownSettings(ClusterSnapshot current, const ClusterSnapshot &earlier)
-{
-    for (NodeSnapshot &node : current.nodes) {
-        if (const auto old = std::ranges::find(earlier.nodes, node.id, &NodeSnapshot::id);
-            old != earlier.nodes.cend()) {
-            for (auto known = old->settings.cbegin(); known != old->settings.cend(); ++known) {
-                if (!node.setting(known.key())) {
-                    node.settings.insert(known.key(), known.value());
-                }
-            }
-            node.completeGroups += old->completeGroups;
-            node.completeGroups.removeDuplicates();
-        }
-    }
-    return current;
 }
 
 } // namespace
@@ -121,15 +118,16 @@ void SavedCluster::addCheck(ClusterCheck check)
 {
     constexpr qsizetype kMaxChanges = 30;
     if (check.hasData) {
-        check.isFirst = !baseline.time.isValid();
+        check.isFirst = std::ranges::all_of(baseline.nodes,
+                                            [](const NodeSnapshot &each) { return each.groups.isEmpty(); });
         if (const auto last = std::ranges::find(history, true, &ClusterCheck::hasData);
             last != history.end()) {
             check.changes = healthChanges(*last, check);
         }
-        const QVector<SettingChange> settings = changesBetween(baseline, check.snapshot);
+        const QVector<ObjectChange> settings = changesBetween(baseline, check.snapshot);
         check.changeCount = int(check.changes.size() + settings.size());
-        for (const SettingChange &change : settings.mid(0, kMaxChanges)) {
-            check.changes << describeSettingChange(change.setting, change.nodes, change.before, change.after);
+        for (const ObjectChange &change : settings.mid(0, kMaxChanges)) {
+            check.changes << describeSettingChange(change.label, change.nodes, change.before, change.after);
         }
         check.changes = check.changes.mid(0, kMaxChanges);
         // The certificate that expires first may be on a node that was not reached.
@@ -140,7 +138,7 @@ void SavedCluster::addCheck(ClusterCheck check)
             expiry = baseline.certificateExpiry;
             check.snapshot.certificateName = baseline.certificateName;
         }
-        baseline = withLastKnownSettings(check.snapshot, baseline);
+        baseline = withLastKnownValues(check.snapshot, baseline);
     }
     for (NodeSnapshot &node : check.snapshot.nodes) {
         node = {node.id, node.name, node.health, {}};

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "session/clusters/clustertracker.h"
 
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "report/summary/headline.h"
 #include "session/fixing/sametarget.h"
 #include "session/investigation.h"

@@ -22,6 +22,7 @@
 #include "match/logrecord.h"
 #include "pluginhost/pluginhost.h"
 #include "sdk/lines.h"
+#include "state/configfile.h"
 #include "support/casefixture.h"
 #include "support/kubeadm.h"
 #include "support/sourcetree.h"
@@ -303,10 +304,25 @@ FuzzTarget apiObjects()
     return {"api-objects", analyze, seeds, 40};
 }
 
+FuzzTarget configFiles()
+{
+    const auto split = [](const QByteArray &text) {
+        for (const char *name : {"config.yaml", "config.toml", "kubelet.service"}) {
+            settingsOfFile(QLatin1String(name), text);
+        }
+    };
+    return {"config-files",
+            split,
+            {"a: &x {b: [--c=d, e, {name: f}], ? [g] : h}\ni: *x\n",
+             "{\"plugins\": [{\"type\": \"bridge\"}]}", "[a.\"b\"]\nc = [1, {d = 1979-05-27}]\n",
+             "[Service]\nExecStart=a \\\n --b=c\n::1 localhost\n"},
+            40};
+}
+
 QVector<FuzzTarget> allTargets()
 {
     static PluginHost plugins; // parsers are used until exit
-    QVector<FuzzTarget> targets = others() + fileTargets() + QList{apiObjects()};
+    QVector<FuzzTarget> targets = others() + fileTargets() + QList{apiObjects(), configFiles()};
     if (plugins.load({}, {})) {
         addParsers(plugins, targets);
         addDiagnosis(plugins, targets);

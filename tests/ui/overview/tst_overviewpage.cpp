@@ -178,7 +178,9 @@ void TestOverviewPage::rowsOpenByKeyboardAndMouse()
     QCOMPARE(components.value(0), QVariantList({m_healthy.nodes.at(1).node.id, u"etcd"_s}));
 
     const QSignalSpy evidence(m_page.get(), &OverviewPage::evidenceRequested);
-    QTest::mouseClick(table(u"Drift"_s)->viewport(), Qt::LeftButton, {}, {20, 20});
+    OverviewTable *drift = table(u"Drift"_s);
+    QTest::mouseClick(drift->viewport(), Qt::LeftButton, {},
+                      drift->visualRect(drift->model()->index(1, 0)).center());
     QCOMPARE(evidence.size(), 1);
     const auto source = evidence.first().first().value<SourceRef>();
     QCOMPARE(m_healthy.artifact(source.node, source.probe)->lines(source.firstLine, source.lastLine).join(),
@@ -208,7 +210,7 @@ void TestOverviewPage::preflightCheck()
 void TestOverviewPage::driftViews()
 {
     QVERIFY(open(m_healthy));
-    QCOMPARE(rows(u"Drift"_s), 4);
+    QCOMPARE(rows(u"Drift"_s), 5);
     click(u"driftIdentical"_s);
     QVERIFY(rows(u"Drift"_s) > 20);
     click(u"driftSinceLastCheck"_s);

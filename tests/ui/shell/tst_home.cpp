@@ -5,7 +5,7 @@
 
 #include "connect/clustertable.h"
 #include "connect/connectpage.h"
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "session/clusters/clustertracker.h"
 #include "shared/messagebar.h"
 #include "shared/pill.h"

@@ -7,7 +7,7 @@
 
 #include "demo/healthydemo.h"
 #include "findings/findingsview.h"
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "shared/messagebar.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"

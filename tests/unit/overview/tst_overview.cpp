@@ -5,11 +5,12 @@
 
 #include "casefile/casestore.h"
 #include "casefile/recordjson.h"
+#include "core/lists.h"
 #include "demo/healthydemo.h"
 #include "diagnose/diagnose.h"
 #include "overview/overview.h"
-#include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
+#include "state/configfile.h"
 
 #include <QTest>
 
@@ -47,6 +48,12 @@ private slots:
     void findsDrift();
     void differenceBetweenRolesIsNotDrift();
     void findsChangesSinceBaseline();
+    void findsAnEdit_data();
+    void findsAnEdit();
+    void aDeletedFileIsOneChange();
+    void driftPointsToItsLine();
+    void aLongValueHidesNoChange();
+    void aSmallFileStaysSmall();
     void missingOutputIsNotAChange();
     void snapshotHasNoSecrets();
     void packErrorsAreReported();
@@ -56,8 +63,17 @@ private:
     {
         return overviewOf(m_case, m_engine->diagnose(m_case), m_plugins.knowledge());
     }
+    QString changesSince(const ClusterSnapshot &before)
+    {
+        QStringList lines;
+        for (const ObjectChange &each : changesBetween(before, overview().snapshot)) {
+            lines << u"%1: %2 → %3 on %4"_s.arg(each.label, each.before, each.after, each.nodes.join(u','));
+        }
+        return lines.join(u"; ");
+    }
     QString idOf(NodeIndex node) const { return m_case.nodes.at(node).node.id; }
-    void append(NodeIndex node, const QString &probe, const QByteArray &lines);
+    /// Replaces the first `from` in the output.
+    void edit(NodeIndex node, const QString &probe, const QByteArray &from, const QByteArray &to);
 
     PluginHost m_plugins;
     std::unique_ptr<DiagnosisEngine> m_engine;
@@ -77,12 +93,16 @@ void TestOverview::init()
     m_case = *opened;
 }
 
-void TestOverview::append(NodeIndex node, const QString &probe, const QByteArray &lines)
+void TestOverview::edit(NodeIndex node, const QString &probe, const QByteArray &from, const QByteArray &to)
 {
     Artifact artifact = *m_case.artifact(idOf(node), probe);
-    artifact.output += lines;
-    if (!artifact.sections.isEmpty()) {
-        artifact.sections.last().length += lines.size();
+    const qsizetype at = artifact.output.indexOf(from);
+    QVERIFY(at >= 0);
+    artifact.output.replace(at, from.size(), to);
+    for (Section &each : artifact.sections) {
+        if (each.offset + each.length > at) {
+            (each.offset > at ? each.offset : each.length) += to.size() - from.size();
+        }
     }
     m_case.put(artifact);
 }
@@ -149,25 +169,120 @@ void TestOverview::certificatesAgeOnlyUntilCollection()
 void TestOverview::findsDrift()
 {
     QCOMPARE(differences(overview()),
-             u"kubelet containerLogMaxSize=50Mi on cp3; kubelet imageGCHighThresholdPercent=85 on w2; "
+             u"/etc/default/kubelet= on cp1; kubelet containerLogMaxSize=50Mi on cp3; kubelet "
+             u"imageGCHighThresholdPercent=85 on w2; "
              "kubelet maxPods=150 on w2; kubelet serializeImagePulls=false on w1"_s);
 }
 
 void TestOverview::differenceBetweenRolesIsNotDrift()
 {
-    append(W1, u"kubelet.config"_s, "maxPods: 150\n");
+    edit(W1, u"kubelet.config"_s, "cgroupDriver", "maxPods: 150\ncgroupDriver");
     QVERIFY(!differences(overview()).contains(u"maxPods"));
 }
 
 void TestOverview::findsChangesSinceBaseline()
 {
     const ClusterSnapshot now = overview().snapshot;
-    const QVector<SettingChange> expected{
-        {u"kubelet containerLogMaxSize"_s, {}, u"50Mi"_s, {u"cp3"_s}},
-        {u"kubelet imageGCHighThresholdPercent"_s, u"90"_s, u"85"_s, {u"w2"_s}},
-        {u"kubelet maxPods"_s, {}, u"150"_s, {u"w2"_s}}};
-    QCOMPARE(changesBetween(healthyDemoBaseline(), now), expected);
+    QCOMPARE(
+        changesSince(healthyDemoBaseline()),
+        u"kubelet containerLogMaxSize:  → 50Mi on cp3; kubelet imageGCHighThresholdPercent: 90 → 85 on w2; "
+        "kubelet maxPods:  → 150 on w2"_s);
+    QVERIFY(changesBetween(healthyDemoBaseline(), now).last().object
+            == (ObjectRef{ObjectKind::Setting, u"maxPods"_s, u"/var/lib/kubelet/config.yaml"_s}));
     QCOMPARE(JsonOf<ClusterSnapshot>::read(JsonOf<ClusterSnapshot>::write(now)), now);
+}
+
+void TestOverview::findsAnEdit_data()
+{
+    QTest::addColumn<QString>("probe");
+    QTest::addColumn<QByteArray>("from");
+    QTest::addColumn<QByteArray>("to");
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char *name, const char *probe, const char *from, const char *to,
+                        const char *expected) {
+        QTest::newRow(name) << QString::fromUtf8(probe) << QByteArray(from) << QByteArray(to)
+                            << QString::fromUtf8(expected);
+    };
+    row("a flag", "static-pods.manifests", "--secure-port=6443", "--secure-port=7443",
+        "kube-apiserver --secure-port: 6443 → 7443 on cp1");
+    row("a nested key", "kubelet.config", "    enabled: false", "    enabled: true",
+        "kubelet authentication.anonymous.enabled: false → true on cp1");
+    row("quotes and a comment", "kubelet.config", "cgroupDriver: systemd",
+        "cgroupDriver: 'systemd' # as containerd", "");
+    row("TOML", "runtime.config-file", "disabled_plugins = []", "disabled_plugins = [\"cri\"]",
+        "config.toml disabled_plugins: [] → [ 'cri' ] on cp1");
+    row("a syntax error", "runtime.config-file", "disabled_plugins = []", "disabled_plugins = [",
+        "/etc/containerd/config.toml: present → invalid on cp1");
+    row("an environment file", "kubelet.flags", "ARGS=\"", "ARGS=\"--max-pods=5 ",
+        "kubelet --max-pods:  → 5 on cp1");
+    row("a unit", "kubelet.unit-files", "Restart=always", "Restart=no",
+        "kubelet.service Service.Restart: always → no on cp1");
+    row("a firewall rule", "firewall.rules", "COMMIT", "[7:9] -A INPUT -j DROP\nCOMMIT",
+        "iptables -A INPUT -j DROP:  → present on cp1");
+    row("a rule of kube-proxy", "firewall.rules", "COMMIT", "[7:9] -A KUBE-SERVICES -j DROP\nCOMMIT", "");
+    row("a repeated flag", "static-pods.manifests", "- --secure-port=6443",
+        "- --secure-port=1\n    - --secure-port=6443", "kube-apiserver --secure-port: 6443 → 1, 6443 on cp1");
+    row("an empty map", "kubelet.config", "cgroupDriver", "evictionSoft: {}\ncgroupDriver",
+        "kubelet evictionSoft:  → {} on cp1");
+    row("a path in a comment", "kubelet.unit-files",
+        "Restart=", "# /etc/kubernetes/kubelet.conf\nRestart=", "");
+    row("an MTU", "network.addresses", "mtu 1500", "mtu 9000", "mtu eth0: 1500 → 9000 on cp1");
+}
+
+void TestOverview::findsAnEdit()
+{
+    QFETCH(const QString, probe);
+    QFETCH(const QByteArray, from);
+    QFETCH(const QByteArray, to);
+    const ClusterSnapshot before = overview().snapshot;
+    edit(Cp1, probe, from, to);
+    QTEST(changesSince(before), "expected");
+}
+
+void TestOverview::aDeletedFileIsOneChange()
+{
+    const ClusterSnapshot before = overview().snapshot;
+    Artifact manifests = *m_case.artifact(idOf(Cp2), u"static-pods.manifests"_s);
+    const QString path = manifests.sections.takeLast().name;
+    m_case.put(manifests);
+    QCOMPARE(changesSince(before), path + u": present →  on cp2"_s);
+    QVERIFY(differences(overview()).contains(path + u"=present on cp1,cp3"_s));
+    const ClusterSnapshot now = overview().snapshot;
+    QVERIFY(withLastKnownValues(now, before) == now);
+}
+
+void TestOverview::aLongValueHidesNoChange()
+{
+    edit(Cp1, u"kubelet.config"_s, "cgroupDriver",
+         "list: " + QByteArray("a, ").repeated(300) + "end\ncgroupDriver");
+    const ClusterSnapshot before = overview().snapshot;
+    edit(Cp1, u"kubelet.config"_s, "a, end", "a, END\nmaxPods: 5");
+    QCOMPARE(mapped(changesBetween(before, overview().snapshot), &ObjectChange::label),
+             QStringList({u"kubelet list"_s, u"kubelet maxPods"_s}));
+}
+
+void TestOverview::aSmallFileStaysSmall()
+{
+    const QByteArray word(20'000, 'x');
+    QByteArray keys;
+    for (int i = 0; i < 10'000; ++i) {
+        keys += 'k' + QByteArray::number(i) + " = 1\n";
+    }
+    QVERIFY(
+        !settingsOfFile(u"a.yaml"_s, "a: &a " + word + "\nb: [" + QByteArray("*a, ").repeated(10'000) + "c]")
+             .value()
+             .isComplete);
+    QVERIFY(!settingsOfFile(u"a.conf"_s, '[' + word + "]\n" + keys).value().isComplete);
+    QVERIFY(!settingsOfFile(u"a.toml"_s, '[' + word + "]\n" + keys).value().isComplete);
+    QVERIFY(!settingsOfFile(u"a.toml"_s, QByteArray("a.").repeated(60'000) + "a = 1"));
+}
+
+void TestOverview::driftPointsToItsLine()
+{
+    const SourceRef source = overview().drift.different.value(1).values.value(1).source;
+    QVERIFY(!source.isNull());
+    QCOMPARE(m_case.artifact(source.node, source.probe)->lines(source.firstLine, source.lastLine),
+             QVector<QByteArray>{"containerLogMaxSize: 50Mi"});
 }
 
 void TestOverview::missingOutputIsNotAChange()
@@ -187,8 +302,9 @@ void TestOverview::missingOutputIsNotAChange()
 
 void TestOverview::snapshotHasNoSecrets()
 {
-    append(W1, u"kubelet.config"_s,
-           "password: swordfish\nstaticPodURL: https://user:swordfish@example.com\npodsPerCore: 7\n");
+    edit(W1, u"kubelet.config"_s, "cgroupDriver",
+         "password: swordfish\nstaticPodURL: https://user:swordfish@example.com\npodsPerCore: "
+         "7\ncgroupDriver");
     const QByteArray json = indentedJson(JsonOf<ClusterSnapshot>::write(overview().snapshot));
     QVERIFY(json.contains("podsPerCore"));
     QVERIFY(!json.contains("swordfish"));
@@ -201,6 +317,10 @@ void TestOverview::packErrorsAreReported()
         return KnowledgeBase::lint({PackSource{u"p"_s, u"pack.yaml"_s, json}}).value(0).path;
     };
     QCOMPARE(firstError("{\"shows\": \"weather\"}"), u"/overview/a/shows"_s);
+    const QByteArray state = "{\"schema\": 1, \"pack\": \"p\", \"state\": {\"a\": {\"kind\": \"route\", "
+                             "\"probe\": \"b\", \"pattern\": \"c\"}}}";
+    QVERIFY(findBy(KnowledgeBase::lint({PackSource{u"p"_s, u"pack.yaml"_s, state}}), u"/state/a/pattern"_s,
+                   &PackProblem::path));
     QCOMPARE(firstError("{\"shows\": \"os\", \"fact\": \"missing\"}"), u"/overview/a/fact"_s);
 }
 

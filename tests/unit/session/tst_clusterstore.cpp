@@ -35,7 +35,7 @@ ClusterCheck checkWith(const QString &kernel, ConnectState worker = ConnectState
     }
     checked.nodes.first().state = ConnectState::Closed;
     checked.nodes.last().state = worker;
-    snapshot.nodes.last().settings.insert(QStringLiteral("kernel"), kernel);
+    snapshot.nodes.last().groups[QStringLiteral("kernel")].values.insert(QStringLiteral("kernel"), kernel);
     Diagnosis diagnosis;
     diagnosis.overall = Overall::NoProblems;
     return clusterCheckOf({checked, diagnosis, KnowledgeBase()}, snapshot, skipped);
@@ -56,6 +56,7 @@ private slots:
     void lateCheckDoesNotRestoreRemovedCluster();
     void partlyCheckedIsNeverHealthy();
     void changeIsFoundAcrossAnOutage();
+    void olderFormatKeepsItsHistory();
 
 private:
     QString path() const { return m_directory->filePath(m_id + QStringLiteral(".json")); }
@@ -117,7 +118,7 @@ void TestClusterStore::corruptFileIsReportedAndKept_data()
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
     QTest::newRow("not JSON") << QByteArray("}") << QByteArray();
-    QTest::newRow("newer") << QByteArray("format\":1") << QByteArray("format\":2");
+    QTest::newRow("newer") << QByteArray("format\":2") << QByteArray("format\":3");
     QTest::newRow("local node") << QByteArray("\"ssh\"") << QByteArray("\"local\"");
     QTest::newRow("mistyped health") << QByteArray("health\":0") << QByteArray("health\":null");
     QTest::newRow("invalid health") << QByteArray("health\":0") << QByteArray("health\":9");
@@ -180,6 +181,20 @@ void TestClusterStore::changeIsFoundAcrossAnOutage()
     QVERIFY(lastLine(checkWith({}, ConnectState::Failed)).startsWith(u"Health of w1"));
     QCOMPARE(lastLine(checkWith({}, ConnectState::Failed)), QStringLiteral("None in checked data"));
     QCOMPARE(lastLine(checkWith(QStringLiteral("6.8"))), QStringLiteral("kernel on w1: 6.1 → 6.8"));
+}
+
+void TestClusterStore::olderFormatKeepsItsHistory()
+{
+    QVERIFY(record(checkWith(QStringLiteral("6.1"))));
+    const QByteArray older = stored()
+                                 .replace("format\":2", "format\":1")
+                                 .replace("\"groups\"", "\"settings\"")
+                                 .replace("\"id\":\"w1\"", "\"completeGroups\":[],\"id\":\"w1\"");
+    QVERIFY(writeFile(path(), older, OverwritePolicy::Anything));
+    const auto cluster = record(checkWith(QStringLiteral("6.8")));
+    QVERIFY(cluster);
+    QCOMPARE(cluster->history.size(), 2);
+    QVERIFY(cluster->history.first().isFirst);
 }
 
 QTEST_GUILESS_MAIN(TestClusterStore)

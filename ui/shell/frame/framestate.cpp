@@ -7,7 +7,7 @@
 #include "shared/language.h"
 #include "shared/summary.h"
 
-#include "overview/snapshot.h"
+#include "overview/overview.h"
 #include "report/summary/headline.h"
 #include "session/investigation.h"
 
@@ -127,8 +127,7 @@ QString collectionText(const Investigation &investigation)
 QString clusterDetail(const Investigation &investigation)
 {
     const Case &shown = investigation.currentCase();
-    const ClusterSnapshot snapshot = snapshotOf(shown, investigation.diagnosis(), investigation.knowledge());
-    const QString software = (snapshot.distribution + u' ' + snapshot.kubernetesVersion).trimmed();
+    const QString software = softwareOf(shown, investigation.diagnosis(), investigation.knowledge());
     const auto machines =
         std::ranges::count_if(shown.nodes, [](const NodeRecord &each) { return !each.api; });
     const QString nodes = machines == 0

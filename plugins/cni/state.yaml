@@ -1,0 +1,3 @@
+state:
+  cni-files: {kind: file, probe: cni.config}
+  cni-binaries: {kind: program, probe: cni.binaries, pattern: '^program (/\S+)'}

@@ -1,0 +1,2 @@
+state:
+  etcd-version: {kind: program, name: etcd, fact: etcd.version, upgradeChanges: ['*']}

@@ -1,0 +1,2 @@
+state:
+  kube-proxy-mode: {kind: setting, name: kube-proxy mode, fact: kube-proxy.mode}

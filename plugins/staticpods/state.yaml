@@ -1,0 +1,7 @@
+state:
+  manifests:
+    kind: file
+    probe: static-pods.manifests
+    perRole: true
+    perNode: ['--initial-cluster*']
+    upgradeChanges: ['*.image', '*initial-corrupt-check', '*watch-progress-notify-interval']
