@@ -146,6 +146,10 @@ PlannedAction asCommand(const Action &action, const QString &uid, const Json &be
     // The undo also runs after a patch that failed.
     planned.action.undo = u"%1 >/dev/null 2>&1 ||\n%2"_s.arg(patchCommand(action, uid, before, {}) + dryRun,
                                                              patchCommand(action, uid, after, before));
+    // The API server drops most fields that are false, 0 or empty.
+    if (!before.is_null() && (after == false || after == 0 || after == "")) {
+        planned.action.undo += u" ||\n"_s + patchCommand(action, uid, Json(), before);
+    }
     planned.isDone = before == after;
     planned.before = shownValue(before);
     planned.after = shownValue(after);

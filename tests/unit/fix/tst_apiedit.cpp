@@ -68,6 +68,16 @@ class TestApiEdit : public QObject {
     Q_OBJECT
 
 private slots:
+    void undoRestoresAFieldThatTheServerDropped()
+    {
+        const Action resume = editOf(u"shop/deployment/web"_s,
+                                     {TextChange::Kind::Set, {u"spec"_s, u"paused"_s}, "false", {}, {}});
+        const Json undo = patchIn(plannedApiEdit(resume, kUid + "\n[true]\n<end>\n").value().action.undo);
+        QVERIFY(undo.at(1).at("value").is_null());
+        QCOMPARE(compactJson(undo.at(2)),
+                 QByteArray("{\"op\":\"add\",\"path\":\"/spec/paused\",\"value\":true}"));
+    }
+
     void patchAndUndoAreInverse()
     {
         const auto planned = plannedApiEdit(withoutTaint("maintenance"), kUid + "\n" + kTaints);
