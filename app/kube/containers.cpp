@@ -79,6 +79,7 @@ private:
     const Object *eventAbout(const QString &reason, const QString &text) const;
     Problem pullProblem(const Json &waiting) const;
     std::optional<Problem> probeProblem(ProblemType type, const QString &probe) const;
+    bool isKilledByNothingElse(const Json &exit) const;
     std::optional<Problem> exitProblem() const;
 
     const Store &m_store;
@@ -180,16 +181,28 @@ std::optional<Problem> Container::probeProblem(ProblemType type, const QString &
     return problem.quoteEvent(failed);
 }
 
+/// The runtime can miss the OOM event of a container that ends at once, and then reports only SIGKILL.
+bool Container::isKilledByNothingElse(const Json &exit) const
+{
+    const auto hasIt = [&](const char *field) { return m_spec->contains(field); };
+    return valueAt(exit, "exitCode") == 137 && integerAt(m_status, "restartCount") > 1
+        && !at(*m_spec, "resources.limits.memory").is_null() && !isSystemNamespace(m_pod.ref.space)
+        && std::ranges::none_of(std::array{"livenessProbe", "startupProbe"}, hasIt)
+        && !lastEvent(m_store, m_pod, {u"Killing"_s, u"SandboxChanged"_s, u"FailedPostStartHook"_s});
+}
+
 std::optional<Problem> Container::exitProblem() const
 {
     const bool isCurrent = at(m_status, "state.terminated").is_object();
     const char *field = isCurrent ? "state.terminated" : "lastState.terminated";
     const Json &exit = at(m_status, field);
     const QString reason = textAt(exit, "reason");
-    if (reason == u"OOMKilled") {
-        return problemWith(at(*m_spec, "resources.limits.memory").is_null() ? OomWithoutLimit : OomKilled,
-                           "resources.limits.memory")
-            .quote(m_pod, statusPath(field), exit);
+    if (reason == u"OOMKilled" || isKilledByNothingElse(exit)) {
+        Problem problem =
+            problemWith(at(*m_spec, "resources.limits.memory").is_null() ? OomWithoutLimit : OomKilled,
+                        "resources.limits.memory");
+        problem.basis = reason == u"OOMKilled" ? Basis::Observed : Basis::Inferred;
+        return problem.quote(m_pod, statusPath(field), exit);
     }
     if (reason == u"StartError" || reason == u"ContainerCannotRun") {
         return problemWith(StartFailed).quoteMessage(m_pod, statusPath(field), exit);

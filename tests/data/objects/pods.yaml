@@ -287,3 +287,13 @@ status:
   conditions: [{type: Ready, status: "True", lastTransitionTime: "2027-01-01T08:00:00Z"}]
   containerStatuses: [{name: app, restartCount: 1}]
   initContainerStatuses: [{name: setup, state: {terminated: {reason: OOMKilled, exitCode: 0}}}]
+# expected: memory-limit-exceeded
+# The runtime reports an OOM kill as an error.
+---
+kind: Pod
+metadata: {name: web, namespace: shop, creationTimestamp: "2027-01-01T08:00:00Z"}
+spec: {nodeName: w1, containers: [{name: app, image: "images.lab.test/app:1", resources: {limits: {memory: 16Mi}}}]}
+status:
+  phase: Running
+  conditions: [{type: Ready, status: "False", lastTransitionTime: "2027-01-01T08:00:00Z"}]
+  containerStatuses: [{name: app, restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error}}}]
