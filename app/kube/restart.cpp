@@ -97,6 +97,14 @@ QString editTimeOf(const Object &map)
     return latest;
 }
 
+/// kube-proxy reads its kubeconfig only at startup, and CoreDNS keeps its old configuration if the new one is
+/// invalid.
+bool isAddOnConfiguration(const Ref &object)
+{
+    return object.kind == u"ConfigMap" && object.space == u"kube-system"
+        && (object.name == u"kube-proxy" || object.name == u"coredns");
+}
+
 /// Runtimes expand short image names in different ways, so this leaves out the registry and the path.
 QString shortTag(const QString &image)
 {
@@ -161,6 +169,8 @@ void Restarts::addReferences(const Object &pod)
             add("preflight.missing-object", pod, name + u'/' + each.key);
         } else if (each.isReadOnce && !started.isEmpty() && editTimeOf(*object) > started) {
             add("preflight.stale-configmap", pod, name);
+        } else if (isAddOnConfiguration(each.object) && !started.isEmpty() && editTimeOf(*object) > started) {
+            m_risks.add("preflight.addon-edited", name, each.object.name, *object);
         }
     }
     // The kubelet refreshes the volumes of running pods, so its events show a missing key of a Secret.

@@ -5,30 +5,19 @@ get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s ge
 {use:api-reachable}
 # kube-proxy reads its kubeconfig only at startup, and CoreDNS keeps its old configuration if the new one is invalid.
 addon_data() { get -n kube-system configmap "$1" --ignore-not-found -o "jsonpath={.data.$2}" || incomplete failed "$1"; }
-is_edited_since_start() { # CONFIGMAP POD-LABEL
-  edited=$(get -n kube-system configmap "$1" --ignore-not-found --show-managed-fields -o 'jsonpath={.metadata.managedFields[?(@.manager!="kubeadm")].time}') ||
-    incomplete failed "$1"
-  [ -n "$edited" ] || return
-  started=$(get -n kube-system pods -l "k8s-app=$2" -o 'jsonpath={.items[*].status.containerStatuses[0].state.running.startedAt}') || incomplete failed "$1"
-  printf '%s\n' "$started" |
-    awk -v edited="$edited" '{ for (n = split(edited, time); n; n--) for (i = 1; i <= NF; i++) if (time[n] > $i) found = 1 } END { exit !found }'
-}
-if is_edited_since_start kube-proxy kube-proxy; then
-  echo 'addon-changed configmap/kube-proxy'
-  server=$(addon_data kube-proxy 'kubeconfig\.conf' | sed -n 's|^ *server: https://\([][A-Za-z0-9.:-]*\)$|\1|p')
-  [ -z "$server" ] || is_reachable "$server" || echo "addon-invalid server $server (configmap/kube-proxy)"
-fi
+server=$(addon_data kube-proxy 'kubeconfig\.conf' | sed -n 's|^ *server: https://\([][A-Za-z0-9.:-]*\)$|\1|p')
+[ -z "$server" ] || is_reachable "$server" || echo "addon-invalid kube-proxy server $server (configmap/kube-proxy)"
 # The plugins of the official image: https://github.com/coredns/coredns/blob/master/plugin.cfg
-! is_edited_since_start coredns kube-dns || addon_data coredns Corefile | awk '
+addon_data coredns Corefile | awk '
   BEGIN {
     known = " acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap erratic errors etcd file forward geoip grpc header health"
     known = known " hosts import k8s_external kubernetes loadbalance local log loop metadata minimal multisocket nomad nsid on pprof prometheus quic ready reload rewrite"
     known = known " root route53 secondary sign template timeouts tls trace transfer tsig view whoami "
   }
-  depth == 1 && $1 ~ /^[a-z0-9_]+$/ && !index(known, " " $1 " ") { print "addon-invalid", $1, "(Corefile)" }
+  depth == 1 && $1 ~ /^[a-z0-9_]+$/ && !index(known, " " $1 " ") { print "addon-invalid coredns", $1, "(Corefile)" }
   $1 == "reload" { reloads = 1 }
   { sub(/#.*/, ""); depth += gsub(/[{]/, "") - gsub(/[}]/, "") }
-  END { if (depth) print "addon-invalid { } (Corefile)"; if (!reloads) print "addon-changed configmap/coredns" }'
+  END { if (depth) print "addon-invalid coredns { } (Corefile)"; if (reloads) print "addon-reloads coredns" }'
 # An open watch outlives the permission for it.
 for account in kube-proxy coredns; do
   users=$(get -n kube-system pods --field-selector "spec.serviceAccountName=$account" -o name) || exit

@@ -92,7 +92,9 @@ checks:
         failed: 'The kubelet configuration on disk differs from the running one: {subject}'
       - if: 'preflight.moved-volume exists'
         failed: 'A restarted container loses its data, because the mounted directory is no longer at {preflight.moved-volume}'
-      - if: 'preflight.addon-invalid exists on any node'
+      - if: >-
+          (preflight.addon-invalid[coredns] exists on any node and preflight.addon-edited[coredns] exists on any node)
+          or (preflight.addon-invalid[kube-proxy] exists on any node and preflight.addon-edited[kube-proxy] exists on any node)
         failed: 'CoreDNS or kube-proxy cannot start with its edited configuration: {preflight.addon-invalid}'
       - if: 'preflight.config-until older than apiserver.version or preflight.config-until older than preflight.target'
         failed: 'A control plane configuration file uses a removed API version: {subject}'
@@ -113,8 +115,10 @@ checks:
     outcomes:
       - if: 'preflight.changed exists'
         unknown: 'The next start uses a configuration or binary that has not run yet: {preflight.changed}'
-      - if: 'preflight.addon-changed exists on any node'
-        unknown: '{preflight.addon-changed} was edited after its pods started'
+      - if: >-
+          preflight.addon-edited[kube-proxy] exists on any node
+          or (preflight.addon-edited[coredns] exists on any node and not preflight.addon-reloads[coredns] exists on any node)
+        unknown: '{preflight.addon-edited} was edited after its pods started'
       - if: 'preflight.node-name same as preflight.stale-configmap[*] of any node'
         degraded: 'A pod restarts with a ConfigMap that was edited after it started: {other.subject}'
       - if: 'preflight.services-read exists'

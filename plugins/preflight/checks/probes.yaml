@@ -188,8 +188,9 @@ facts:
   preflight.drained-pod: {type: text, from: [preflight.api-objects]}
   preflight.absent-tag: {type: text, from: [preflight.api-objects]}
   preflight.required-path: {type: text, from: [preflight.api-objects]}
-  preflight.addon-changed: {type: text, from: [preflight.cluster], pattern: '^addon-changed (?P<value>.+)'}
-  preflight.addon-invalid: {type: text, from: [preflight.cluster], pattern: '^addon-invalid (?P<value>.+)'}
+  preflight.addon-edited: {type: text, from: [preflight.api-objects]}
+  preflight.addon-reloads: {type: text, from: [preflight.cluster], pattern: '^addon-reloads (?P<value>(?P<subject>\S+))'}
+  preflight.addon-invalid: {type: text, from: [preflight.cluster], pattern: '^addon-invalid (?P<subject>\S+) (?P<value>.+)'}
   preflight.listed-node: {type: text, from: [workloads.objects], pattern: '^\S+ Node /(?P<value>\S+) ready='}
   preflight.node: {type: text, from: [preflight.api-objects]}
   preflight.local-service: {type: text, from: [preflight.api-objects]}
