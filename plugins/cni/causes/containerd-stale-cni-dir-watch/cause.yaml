@@ -30,7 +30,7 @@ proof:
         - runtime.last-cni-load matches "no network config found"
         - cni.valid is true
         - cni.config-count at least 1
-excludedBy: runtime.network-ready is true or cni.config-count is 0
+excludedBy: runtime.network-ready is true or cni.config-count is 0 or check cni.known-version is failed
 supports:
   - strong: seen cni.log.dir-watch-lost
   - strong:
