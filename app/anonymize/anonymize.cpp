@@ -20,6 +20,13 @@ namespace gordian {
 
 namespace {
 
+void withholdComments(ObjectGroups &groups, const TextAliases &aliases)
+{
+    for (ObjectGroup &group : groups) {
+        group.text = QString::fromUtf8(aliases.withoutComments(group.text.toUtf8()));
+    }
+}
+
 class CaseAnonymizer {
 public:
     CaseAnonymizer(const ReportInput &input, TextAliases &aliases) : m_input(input), m_aliases(aliases) { }
@@ -58,6 +65,8 @@ private:
     void replace(NodeRecord &record);
     void replace(Artifact &artifact);
     void replace(FixRunRecord &record);
+    void replace(ObjectGroups &groups);
+    void replace(NodeSnapshot &node) { replaceAll(node.id, node.name, node.hostKey, node.groups); }
     template <typename Value> void replace(QVector<Value> &values)
     {
         for (Value &value : values) {
@@ -124,6 +133,24 @@ void CaseAnonymizer::learnFacts()
     }
 }
 
+/// The baseline may have names that the cluster no longer has.
+void learnBaseline(const ClusterSnapshot &baseline, NameAliases &names)
+{
+    static const QRegularExpression host(
+        QStringLiteral(R"((?:^|[-.])(?:hostname-override|hostnameOverride|node-name)$|^--name$)"));
+    for (const NodeSnapshot &node : baseline.nodes) {
+        names.learnHost(node.name);
+        for (const ObjectGroup &group : node.groups) {
+            names.learnHostsFile(group.in == u"/etc/hosts" ? group.text : QString());
+            for (const auto &[name, value] : group.values.asKeyValueRange()) {
+                if (name.contains(host)) {
+                    names.learnHost(value);
+                }
+            }
+        }
+    }
+}
+
 /// Uses the traversal that replaces, so that every field that is exported is also searched for names.
 void CaseAnonymizer::learnTexts()
 {
@@ -159,6 +186,8 @@ void CaseAnonymizer::rewrite(Case &whole, Rewrite how)
 {
     m_rewrite = std::move(how);
     replaceAll(whole.title, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns);
+    ClusterSnapshot &baseline = whole.baseline.snapshot;
+    replaceAll(baseline.nodes, baseline.objects, baseline.failures, baseline.failingWorkloads);
     m_rewrite = nullptr;
 }
 
@@ -215,6 +244,28 @@ void CaseAnonymizer::replace(Artifact &artifact)
     }
 }
 
+/// All values of a group as one text, which is much faster.
+void CaseAnonymizer::replace(ObjectGroups &groups)
+{
+    const ObjectGroups original = std::exchange(groups, {});
+    for (auto each = original.cbegin(); each != original.cend(); ++each) {
+        QString key = each.key();
+        ObjectGroup group = *each;
+        group.values.clear();
+        replaceAll(key, group.in, group.owner, group.text);
+        QString lines;
+        for (const auto &[name, value] : each->values.asKeyValueRange()) {
+            lines += QString(name + QLatin1String("\t=\t") + value).replace(u'\n', u' ') + u'\n';
+        }
+        replace(lines);
+        for (const QString &line : lines.split(u'\n', Qt::SkipEmptyParts)) {
+            group.values.insert(line.section(QStringLiteral("\t=\t"), 0, 0),
+                                line.section(QStringLiteral("\t=\t"), 1));
+        }
+        groups.insert(key, group);
+    }
+}
+
 void CaseAnonymizer::replace(FixRunRecord &record)
 {
     replaceAll(record.id, record.node, record.nodeName, record.address, record.causeSentence, record.title,
@@ -229,6 +280,7 @@ Result<QStringList> CaseAnonymizer::learnCase()
 {
     const QStringList left = learnNodes();
     learnFacts();
+    learnBaseline(m_input.investigated.baseline.snapshot, m_aliases.names());
     learnTexts();
     if (m_aliases.names().isIncomplete()) {
         return tl::unexpected(
@@ -247,6 +299,10 @@ AnonymizedCase CaseAnonymizer::run(const QStringList &left)
     for (Artifact &artifact : whole.artifacts) {
         withholdComments(artifact, m_input.knowledge.probe(artifact.probe), m_aliases);
     }
+    for (NodeSnapshot &node : whole.baseline.snapshot.nodes) {
+        withholdComments(node.groups, m_aliases);
+    }
+    withholdComments(whole.baseline.snapshot.objects, m_aliases);
     for (FixRunRecord &fixRun : whole.fixRuns) {
         for (FixRunStep &step : fixRun.steps) {
             step.change = step.isDiff ? QString::fromUtf8(m_aliases.withoutComments(step.change.toUtf8()))

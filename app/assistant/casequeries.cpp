@@ -9,6 +9,7 @@
 #include "fix/transcript.h"
 #include "kube/containers.h"
 #include "kube/kinds.h"
+#include "report/changes/changesummary.h"
 #include "report/document/causepage.h"
 #include "report/summary/networksummary.h"
 #include "report/summary/preflightsummary.h"
@@ -214,6 +215,23 @@ Result<QString> describeObjects(const CaseFormatter &words, const QString &resou
             }
         }
     }
+    return lines.join(u'\n');
+}
+
+QString describeChanges(const CaseFormatter &words)
+{
+    QStringList lines;
+    for (const ChangeView view : {ChangeView::Baseline, ChangeView::Peers, ChangeView::NextBoot}) {
+        const ChangeSummary summary = summarizeChanges(words, view);
+        lines << summary.headline << summary.notCompared;
+        for (const ChangeSection &section : summary.sections) {
+            for (const ReportedChange &each : section.changes) {
+                lines << u"- [%1] %2: %3 (%4) %5"_s.arg(section.title, each.subject, each.values, each.place,
+                                                        each.time);
+            }
+        }
+    }
+    lines.removeAll(QString());
     return lines.join(u'\n');
 }
 

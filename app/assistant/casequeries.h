@@ -27,6 +27,7 @@ QString describeArtifact(const Artifact &artifact, const Phrases &phrases);
 /// One line for each object, or the object `name` as YAML, with its events. `space` may be empty.
 Result<QString> describeObjects(const CaseFormatter &words, const QString &resource, const QString &space,
                                 const QString &name);
+QString describeChanges(const CaseFormatter &words);
 QString describeNetworkTests(const CaseFormatter &words);
 Result<QString> describePreflight(const CaseFormatter &words);
 QString describePlan(const Plan &plan, const Phrases &phrases);

@@ -22,6 +22,7 @@ struct Tool {
         ReadEvidence,
         Search,
         Objects,
+        Changes,
         Network,
         Upgrade,
         Reboot,

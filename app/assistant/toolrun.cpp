@@ -141,6 +141,8 @@ Result<QString> ToolRun::query() const
     case Tool::Kind::Objects:
         return describeObjects(words, m_arguments[u"resource"_s], m_arguments[u"namespace"_s],
                                m_arguments[u"name"_s]);
+    case Tool::Kind::Changes:
+        return describeChanges(words);
     case Tool::Kind::Network:
         return describeNetworkTests(words);
     case Tool::Kind::Upgrade:

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casestore.h"
 
-#include "casefile/casedatabase.h"
-#include "casefile/casedatabasereader.h"
 #include "casefile/casepack.h"
+#include "casefile/database/casedatabase.h"
+#include "casefile/database/casedatabasereader.h"
 #include "casefile/jsonreport.h"
 #include "core/privatefile.h"
 #include "core/untrustedfile.h"

@@ -3,6 +3,7 @@
 #include "casefile/caserecords.h"
 
 #include "casefile/codenames.h"
+#include "casefile/snapshotrecords.h"
 #include "core/json.h"
 #include "core/privatefile.h"
 #include "guard/secretartifact.h"
@@ -142,6 +143,12 @@ Json headerToJson(const Case &head)
     if (head.unfinished) {
         json["unfinished"] = true;
     }
+    if (head.baseline != Baseline()) {
+        // A case that cannot be read again would be worse than one without its baseline.
+        constexpr qsizetype kMaxBytes = 16 * 1024 * 1024;
+        const Json baseline = baselineToJson(head.baseline);
+        json["baseline"] = compactJson(baseline).size() < kMaxBytes ? baseline : Json();
+    }
     return json;
 }
 
@@ -152,6 +159,7 @@ void headerFromJson(const Json &json, Case &head)
     head.createdAt = timePoint(json, "createdAt");
     head.gordianVersion = textAt(json, "gordianVersion");
     head.unfinished = isTrueAt(json, "unfinished");
+    head.baseline = baselineFromJson(valueAt(json, "baseline"));
 }
 
 Json nodeToJson(const NodeRecord &record)

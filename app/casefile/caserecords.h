@@ -15,7 +15,7 @@ namespace gordian {
 /// Failure detail safe for a file or report: a ProxyCommand may contain or print a password.
 QString storedDetail(const ConnectFailure &failure);
 
-nlohmann::json headerToJson(const Case &head); ///< id, title, time, version; no nodes, no artifacts
+nlohmann::json headerToJson(const Case &head); ///< id, title, time, version, baseline; no nodes, no artifacts
 nlohmann::json nodeToJson(const NodeRecord &record);
 nlohmann::json artifactToJson(const Artifact &artifact); ///< all but `output` and `errors`
 nlohmann::json runToJson(const RunEntry &entry);

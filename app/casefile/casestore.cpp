@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casestore.h"
 
-#include "casefile/casedatabase.h"
-#include "casefile/casedatabasereader.h"
-#include "casefile/caselock.h"
 #include "casefile/caserecords.h"
+#include "casefile/database/casedatabase.h"
+#include "casefile/database/casedatabasereader.h"
+#include "casefile/database/caselock.h"
 #include "casefile/deflate.h"
 #include "casefile/fixrunrecords.h"
 #include "casefile/log.h"
@@ -407,6 +407,13 @@ Result<void> CaseStore::setTitle(const QString &title)
 {
     return d->write([&](CaseDatabase &database) {
         return updateCaseHeader(database, [&](Case &head) { head.title = title; });
+    });
+}
+
+Result<void> CaseStore::setBaseline(const Baseline &baseline)
+{
+    return d->write([&](CaseDatabase &database) {
+        return updateCaseHeader(database, [&](Case &head) { head.baseline = baseline; });
     });
 }
 

@@ -3,7 +3,7 @@
 #include "casefile/migration.h"
 
 #include "casefile/casebudget.h"
-#include "casefile/casedatabase.h"
+#include "casefile/database/casedatabase.h"
 #include "core/json.h"
 
 namespace gordian {

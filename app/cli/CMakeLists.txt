@@ -1,13 +1,13 @@
 gordian_add_module(cli
     SOURCES answerprompt.cpp exitcode.cpp explaintext.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp
             suppliedsecrets.cpp targetnodes.cpp terminal.cpp textlayout.cpp verdicttext.cpp
-            commands/clusterscommand.cpp commands/comparecommand.cpp commands/fixcommand.cpp commands/livecommand.cpp
+            commands/checkcommand.cpp commands/clusterscommand.cpp commands/comparecommand.cpp commands/fixcommand.cpp commands/livecommand.cpp
             commands/mcpcommand.cpp commands/nodecommand.h commands/offlinecommands.cpp commands/opinioncommand.cpp
             commands/packreview.cpp commands/recoverycatalog.cpp
             options/argumentchecks.cpp options/arguments.cpp options/commandline.cpp options/commandreference.cpp
     PLATFORM_SOURCES console.cpp interrupts.cpp
     LINK gordian_assistant gordian_session gordian_report gordian_demo
-    PRIVATE_LINK CLI11::CLI11)
+    PRIVATE_LINK CLI11::CLI11 Qt6::Network)
 # A per-file definition keeps the file out of the unity build: CLI11 is slow to compile, and on Windows it includes system headers.
 set_source_files_properties(options/commandline.cpp PROPERTIES COMPILE_DEFINITIONS CLI11_HAS_FILESYSTEM=0)
 

@@ -3,6 +3,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/clitext.h"
+#include "cli/commands/checkcommand.h"
 #include "cli/commands/clusterscommand.h"
 #include "cli/commands/comparecommand.h"
 #include "cli/commands/fixcommand.h"
@@ -22,6 +23,7 @@
 #include "demo/demonode.h"
 #include "demo/healthydemo.h"
 #include "diagnose/facts/parserwatchdog.h"
+#include "overview/overview.h"
 #include "pluginhost/pluginhost.h"
 #include "report/phrases.h"
 #include "session/clusters/clustertracker.h"
@@ -90,6 +92,22 @@ std::unique_ptr<NodeCommand> makeCommand(const Arguments &arguments, Investigati
     }
 }
 
+/// Recoveries and assistants get the baseline, but record no checks.
+Result<void> follow(ClusterTracker &tracker, const SavedCluster &cluster, const Arguments &arguments,
+                    const PluginHost &plugins)
+{
+    tracker.follow(cluster);
+    if (arguments.isRecovery || arguments.command == Command::Mcp
+        || arguments.command == Command::SecondOpinion) {
+        tracker.follow({});
+    }
+    return arguments.baselineFile.isEmpty()
+        ? Result<void>()
+        : readDiagnosedCase(arguments.baselineFile, plugins).map([&](const ExportedCase &earlier) {
+              tracker.compareWith(snapshotOf(earlier.investigated, earlier.diagnosis, plugins.knowledge()));
+          });
+}
+
 int runLive(const Arguments &given, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
 {
     if (given.isRecovery) {
@@ -130,14 +148,17 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
     QObject::connect(&investigation, &Investigation::leftOut,
                      [&](const SkippedHost &left) { printSkippedHosts({left}, terminal, phrases); });
     ClusterTracker tracker(investigation, store);
-    const bool isForAssistant =
-        arguments.command == Command::Mcp || arguments.command == Command::SecondOpinion;
-    tracker.follow(arguments.isRecovery || isForAssistant ? SavedCluster() : *cluster);
     QObject::connect(&tracker, &ClusterTracker::failed,
                      [&](const Error &error) { terminal.say(phrases.error(error)); });
+    if (const auto followed = follow(tracker, *cluster, arguments, plugins); !followed) {
+        terminal.say(phrases.error(followed.error()));
+        return static_cast<int>(ExitCode::UsageOrInternal);
+    }
     const int code =
         runToCompletion(*makeCommand(arguments, investigation, terminal, phrases), terminal, *nodes);
-    if (const auto &check = tracker.lastCheck()) {
+    // With a baseline, the diagnosis itself says what has changed.
+    if (const auto &check = tracker.lastCheck();
+        check && !investigation.diagnosis().stateChanges.baselineTime.isValid()) {
         printClusterChanges(*check, arguments, terminal, phrases);
     }
     printCaseFileNotice(investigation.filePath(), investigation.currentCase(), terminal);
@@ -199,6 +220,8 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
         return static_cast<int>(runTriage(arguments, plugins, terminal, phrases));
     case Command::Causes:
         return static_cast<int>(runCauses(arguments, plugins, terminal, phrases));
+    case Command::ClustersCheck:
+        return static_cast<int>(runScheduledChecks(arguments, plugins, terminal, phrases));
     case Command::Probes:
         return static_cast<int>(runProbes(arguments, plugins, terminal));
     default:
@@ -250,7 +273,7 @@ int runMain(QCoreApplication &application)
             return static_cast<int>(ExitCode::UsageOrInternal);
         }
     }
-    if (arguments->command == Command::Mcp) {
+    if (arguments->command == Command::Mcp || arguments->command == Command::ClustersCheck) {
         terminal.disablePrompts();
     }
     WorkDirectory::removeAbandoned();

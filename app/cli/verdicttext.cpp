@@ -54,7 +54,7 @@ constexpr int kNotInSummary = 100;
 int rankInSummary(const DocumentPart &part, const Block &block, const Headline &headline)
 {
     static const QStringList order =
-        QStringLiteral("cycle proof unreached symptoms harmless steps next guesses causes "
+        QStringLiteral("cycle proof unreached symptoms changes harmless steps next guesses causes "
                        "appliedFixes unexplained other explanation coverage")
             .split(u' ');
     const bool hasCause = !headline.causeId.isEmpty();
@@ -69,6 +69,13 @@ int rankInSummary(const DocumentPart &part, const Block &block, const Headline &
         return kNotInSummary; // its title and its explanation say it all
     }
     if (text && name == u"proof" && text->textEmphasis == TextEmphasis::Quiet) {
+        name = QStringLiteral("explanation");
+    }
+    if (name == u"changes" && hasCause) {
+        return kNotInSummary; // the evidence has the change behind it
+    }
+    if (name == u"changes" && text && text->textEmphasis == TextEmphasis::Quiet
+        && !headline.next.text.isEmpty()) {
         name = QStringLiteral("explanation");
     }
     // Its command grants the privileges without which much of the node was not examined.

@@ -6,6 +6,7 @@
 // whether artifacts came over SSH, from a saved case or from pasted lines. A plain value, any thread.
 
 #include "core/artifact.h"
+#include "core/clustersnapshot.h"
 #include "core/connection.h"
 #include "core/fixing/fixrunrecord.h"
 #include "core/node.h"
@@ -69,6 +70,7 @@ struct Case {
     QVector<Artifact> artifacts; ///< latest one per node and probe
     QVector<RunEntry> runs;
     QVector<FixRunRecord> fixRuns; ///< oldest first
+    Baseline baseline = {};
 
     const NodeRecord *node(const QString &id) const;
     NodeRecord *node(const QString &id);

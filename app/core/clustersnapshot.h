@@ -3,8 +3,8 @@
 #pragma once
 
 // What is kept of one check of a cluster, to compare later checks with (state/diff.h). It contains no
-// secrets, but its strings come from nodes and are untrusted. JsonOf<ClusterSnapshot> serializes it. A plain
-// value, any thread.
+// secrets, but its strings come from nodes and are untrusted. casefile/snapshotrecords.h serializes it.
+// A plain value, any thread.
 
 #include "core/fault.h"
 #include "core/finding.h"
@@ -21,6 +21,9 @@ struct ObjectGroup {
     QString owner; ///< stands before each name in a label: "kubelet"; may be empty
     QMap<QString, QString> values; ///< by name; empty: not set
     bool isComplete = false; ///< an object that it does not list does not exist
+    QString item = {}; ///< StateItem::id
+    QString text = {}; ///< of a file, redacted, or the JSON of an API object: what a revert restores from
+    bool isCut = false; ///< it had more objects than are kept
 
     /// An empty string: not set on the node. No value: not collected.
     std::optional<QString> value(const QString &name) const
@@ -31,11 +34,16 @@ struct ObjectGroup {
     friend bool operator==(const ObjectGroup &, const ObjectGroup &) = default;
 };
 
+/// By the ID of their StateItem, followed by " PATH" for the settings of one file or API object.
+using ObjectGroups = QMap<QString, ObjectGroup>;
+
 struct NodeSnapshot {
     QString id; ///< Node::id
     QString name;
     Health health = Health::Unknown;
-    QMap<QString, ObjectGroup> groups; ///< by the ID of their StateItem, and " PATH" for a file's settings
+    ObjectGroups groups;
+    QString hostKey = {}; ///< its SHA-256; a machine with another key is another machine
+    QStringList messages = {}; ///< the kinds of messages in its logs (state/messages.h), the latest first
 
     friend bool operator==(const NodeSnapshot &, const NodeSnapshot &) = default;
 };
@@ -47,20 +55,60 @@ struct ClusterSnapshot {
     QVector<NodeSnapshot> nodes;
     QDateTime certificateExpiry; ///< the earliest one; invalid if unknown
     QString certificateName; ///< "apiserver.crt"
+    ObjectGroups objects = {}; ///< of the API
+    QStringList failures = {}; ///< of the cluster's components, as "node/check"
+    QStringList failingWorkloads = {}; ///< "Deployment shop/web"
 
     friend bool operator==(const ClusterSnapshot &, const ClusterSnapshot &) = default;
 };
 
-template <>
-inline constexpr auto kFields<ObjectGroup> =
-    recordfields::all(fieldOf("kind", &ObjectGroup::kind), fieldOf("in", &ObjectGroup::in),
-                      fieldOf("owner", &ObjectGroup::owner), fieldOf("values", &ObjectGroup::values),
-                      fieldOf("isComplete", &ObjectGroup::isComplete));
+/// What the operator and earlier reverts have said about single changes, by AssessedChange::id.
+struct ChangeMarks {
+    QStringList expected;
+    QStringList ruledOut; ///< reverting them did not help
 
+    bool has(const QString &id) const { return expected.contains(id) || ruledOut.contains(id); }
+
+    /// Without `isExpected`, those changes have no mark at all.
+    ChangeMarks withExpected(const QStringList &ids, bool isExpected) const
+    {
+        ChangeMarks marks = *this;
+        for (const QString &id : ids) {
+            marks.expected.removeAll(id);
+            marks.ruledOut.removeAll(id);
+        }
+        marks.expected += isExpected ? ids : QStringList();
+        return marks;
+    }
+
+    friend bool operator==(const ChangeMarks &, const ChangeMarks &) = default;
+};
+
+/// The earlier check that a case is compared with.
+struct Baseline {
+    ClusterSnapshot snapshot;
+    bool isLastHealthy = false; ///< false: the operator chose it
+    ChangeMarks marks; ///< they also apply without a snapshot, to the differences from other references
+
+    bool exists() const { return snapshot.time.isValid(); }
+    friend bool operator==(const Baseline &, const Baseline &) = default;
+};
+
+template <>
+inline constexpr auto kFields<ObjectGroup> = recordfields::all(
+    fieldOf("kind", &ObjectGroup::kind), fieldOf("in", &ObjectGroup::in),
+    fieldOf("owner", &ObjectGroup::owner), fieldOf("values", &ObjectGroup::values),
+    fieldOf("isComplete", &ObjectGroup::isComplete), fieldOf<FieldForm::IfSet>("item", &ObjectGroup::item),
+    fieldOf<FieldForm::IfSet>("text", &ObjectGroup::text),
+    fieldOf<FieldForm::IfSet>("isCut", &ObjectGroup::isCut));
+
+// casefile/snapshotrecords.h writes the groups.
 template <>
 inline constexpr auto kFields<NodeSnapshot> = recordfields::all(
     fieldOf("id", &NodeSnapshot::id), fieldOf("name", &NodeSnapshot::name),
-    fieldOf("health", &NodeSnapshot::health), fieldOf<FieldForm::IfSet>("groups", &NodeSnapshot::groups));
+    fieldOf("health", &NodeSnapshot::health), fieldOf<FieldForm::Omitted>("groups", &NodeSnapshot::groups),
+    fieldOf<FieldForm::IfSet>("hostKey", &NodeSnapshot::hostKey),
+    fieldOf<FieldForm::IfSet>("messages", &NodeSnapshot::messages));
 
 template <>
 inline constexpr auto kFields<ClusterSnapshot> = recordfields::all(
@@ -68,6 +116,13 @@ inline constexpr auto kFields<ClusterSnapshot> = recordfields::all(
     fieldOf("kubernetesVersion", &ClusterSnapshot::kubernetesVersion),
     fieldOf("distribution", &ClusterSnapshot::distribution), fieldOf("nodes", &ClusterSnapshot::nodes),
     fieldOf("certificateExpiry", &ClusterSnapshot::certificateExpiry),
-    fieldOf("certificateName", &ClusterSnapshot::certificateName));
+    fieldOf("certificateName", &ClusterSnapshot::certificateName),
+    fieldOf<FieldForm::IfSet>("objects", &ClusterSnapshot::objects),
+    fieldOf<FieldForm::IfSet>("failures", &ClusterSnapshot::failures),
+    fieldOf<FieldForm::IfSet>("failingWorkloads", &ClusterSnapshot::failingWorkloads));
+
+template <>
+inline constexpr auto kFields<ChangeMarks> = recordfields::all(fieldOf("expected", &ChangeMarks::expected),
+                                                               fieldOf("ruledOut", &ChangeMarks::ruledOut));
 
 } // namespace gordian

@@ -10,6 +10,7 @@
 #include "core/finding.h"
 #include "core/fixing/fix.h"
 #include "core/plannedchange.h"
+#include "core/statechange.h"
 
 #include <QDateTime>
 #include <QVector>
@@ -72,6 +73,7 @@ struct CauseVerdict {
     Fault fault = {};
     QVector<Fix> laterParts = {}; ///< of `fixes`, which have the same IDs; in the order in which they run
     bool isOfferRefused = false; ///< its plan cannot be applied now, so it is not presented as the next step
+    QStringList changes = {}; ///< IDs of the changes behind it, the most telling one first
 
     /// The ID of the fix or recovery that is the next step; empty if there is none.
     QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }
@@ -304,6 +306,7 @@ struct Diagnosis {
     Coverage coverage;
     std::optional<Preflight> preflight; ///< if the case was collected for a planned change
     std::optional<WorkloadCoverage> workloads; ///< if the case has API objects
+    ChangeAssessment stateChanges;
 };
 
 } // namespace gordian

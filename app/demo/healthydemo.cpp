@@ -3,7 +3,8 @@
 
 #include "demo/healthydemo.h"
 
-#include "casefile/recordjson.h"
+#include "casefile/snapshotrecords.h"
+#include "core/json.h"
 
 #include <QFile>
 
@@ -23,7 +24,7 @@ ClusterSnapshot healthyDemoBaseline()
 {
     QFile file(QStringLiteral(":/gordian/demo/healthy/baseline.json"));
     const QByteArray json = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    return JsonOf<ClusterSnapshot>::read(parseJson(json).value_or(Json()));
+    return snapshotFromJson(parseJson(json).value_or(Json()));
 }
 
 } // namespace gordian

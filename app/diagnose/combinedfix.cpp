@@ -44,7 +44,7 @@ void absorb(Fix &fix, const Fix &other)
     fix.downtimeSeconds = std::max(fix.downtimeSeconds, other.downtimeSeconds);
     fix.snapshotsEtcd = fix.snapshotsEtcd || other.snapshotsEtcd;
     for (const auto list :
-         {&Fix::interrupts, &Fix::paths, &Fix::pathValues, &Fix::affects, &Fix::revisions}) {
+         {&Fix::interrupts, &Fix::paths, &Fix::pathValues, &Fix::affects, &Fix::revisions, &Fix::reverts}) {
         (fix.*list += other.*list).removeDuplicates();
     }
     const bool restartsLast = std::ranges::is_partitioned(other.actions, precedesRestarts);

@@ -8,6 +8,7 @@
 #include "diagnose/coverage.h"
 #include "diagnose/fixes.h"
 #include "diagnose/grading/grading.h"
+#include "diagnose/hypotheses/changecauses.h"
 #include "diagnose/hypotheses/objectcauses.h"
 #include "diagnose/log.h"
 #include "diagnose/logs/meanings.h"
@@ -46,6 +47,8 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
         eval.add(finding);
     }
+    diagnosis.facts = facts.allFacts();
+    addChangeCauses(eval, impact, symptoms, diagnosis);
     for (CauseVerdict &cause : diagnosis.causes) {
         cause.proof = eval.textRenderer().withSources(cause.proof);
         cause.supports = eval.textRenderer().withSources(cause.supports);
@@ -200,7 +203,6 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     addHealthyChecks(eval, diagnosis);
     diagnosis.meanings = meaningsOf(eval);
     diagnosis.timeline = timelineOf(eval);
-    diagnosis.facts = facts.allFacts();
     diagnosis.coverage = coverageOf(eval, diagnosis, hypotheses);
     diagnosis.overall = overallOf(eval, diagnosis);
     diagnosis.next += suggestNextProbes(eval, diagnosis);

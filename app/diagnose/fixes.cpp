@@ -207,11 +207,13 @@ public:
           m_evidenceSet(std::move(evidenceSet))
     {
         const Fault &fault = cause.fault;
-        m_evidenceSet.supply("object",
-                             {{QStringLiteral("name"), fault.object.name},
-                              {QStringLiteral("in"), fault.object.in},
-                              {QStringLiteral("actual"), fault.actual},
-                              {QStringLiteral("expected"), fault.expected}});
+        m_evidenceSet.supply(
+            "object",
+            {{QStringLiteral("name"), fault.object.name},
+             {QStringLiteral("in"), fault.object.in},
+             {QStringLiteral("file"), fault.object.in.isEmpty() ? fault.object.name : fault.object.in},
+             {QStringLiteral("actual"), fault.actual},
+             {QStringLiteral("expected"), fault.expected}});
         // "Deployment kube-system/coredns"
         const QString owner = fault.object.in.section(u' ', 1);
         m_evidenceSet.supply("object",
@@ -384,6 +386,19 @@ QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
     EvidenceSet values;
     values.supply("match", operands);
     return eval.facts().isQueried(named.node) ? FixFinder(eval, named, values).find() : QVector<Fix>();
+}
+
+QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause)
+{
+    cause.node = cause.node.isEmpty() ? eval.facts().objectSource() : cause.node;
+    QVector<Fix> found =
+        eval.facts().isQueried(cause.node) ? FixFinder(eval, cause, {}).find() : QVector<Fix>();
+    found.removeIf([&](const Fix &each) {
+        return !findBy(eval.facts().knowledge().fixes(), each.id, [](const FixRule &rule) {
+                    return rule.fix.id;
+                })->causes.contains(cause.id);
+    });
+    return found;
 }
 
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,

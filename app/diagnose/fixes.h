@@ -21,6 +21,10 @@ QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const Evid
 QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
                              const QMap<QString, QString> &operands);
 
+/// The fixes that name `cause`, which is about a change: its fault comes from the state, not from a message.
+/// An API object is changed from the node that read it.
+QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause);
+
 /// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
                        CauseVerdict &cause);

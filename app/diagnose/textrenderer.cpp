@@ -40,6 +40,12 @@ bool isPlainWord(const QString &value)
     return plain.match(value).hasMatch();
 }
 
+/// The words of a firewall rule also negate, and list ports.
+bool isObjectWord(const QString &word)
+{
+    return word == u"!" || isPlainWord(QString(word).remove(u','));
+}
+
 /// A fact without a subject of its own has the name of its section.
 QStringList subjectsOf(const EvidenceSet &evidenceSet)
 {
@@ -326,7 +332,8 @@ std::optional<QString> TextRenderer::fillPlain(const QString &text, const QStrin
         const QStringList words = wordsOf(name, node, component, evidenceSet);
         const QString inside = words.join(u',');
         const bool isFromPack = name == u"difference.usual";
-        isPlain = isPlain && !inside.isEmpty() && (isFromPack || std::ranges::all_of(words, isPlainWord));
+        isPlain = isPlain && !inside.isEmpty()
+            && (isFromPack || std::ranges::all_of(words, name == kObjectWords ? isObjectWord : isPlainWord));
         return quoting == Quoting::Pattern ? QRegularExpression::escape(inside) : inside;
     });
     return isPlain ? std::optional(filled) : std::nullopt;
@@ -376,7 +383,7 @@ QString TextRenderer::fillCommand(const QString &command, const QString &node, c
     return substitute(command, [&](const QString &name) {
         // Unknown values appear in uppercase for the user to fill in.
         const QStringList words = wordsOf(name, node, component, evidenceSet);
-        if (name == kObjectWords && std::ranges::all_of(words, isPlainWord)) {
+        if (name == kObjectWords && std::ranges::all_of(words, isObjectWord)) {
             return words.join(u' ');
         }
         return words.value(0).isEmpty() ? name.section(u'.', -1).toUpper()

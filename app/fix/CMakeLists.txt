@@ -7,6 +7,6 @@ gordian_add_module(fix
             edit/apiedit.cpp edit/jsonedit.cpp edit/lineedit.cpp edit/linepatch.cpp edit/textedit.cpp edit/textposition.cpp
             edit/tomledit.cpp edit/unifieddiff.cpp edit/yamledit.cpp edit/yamltext.cpp
     LINK gordian_core gordian_guard gordian_transport
-    PRIVATE_LINK gordian_casefile gordian_collect PkgConfig::RE2 Qt6::Network yaml-cpp)
+    PRIVATE_LINK gordian_casefile gordian_collect gordian_state PkgConfig::RE2 Qt6::Network yaml-cpp)
 qt_add_resources(gordian_fix fix_script PREFIX /gordian/fix BASE script
                  FILES script/agent.sh script/ownership.sh script/patch.awk script/digests.sh script/contents.sh)

@@ -99,7 +99,7 @@ public:
         }
     }
 
-    void put(const QMap<QString, QString> &texts)
+    template <typename Value> void put(const QMap<QString, Value> &texts)
     {
         m_words.push_back(Cell(texts.size()));
         for (auto item = texts.cbegin(); item != texts.cend(); ++item) {
@@ -221,11 +221,11 @@ public:
         }
     }
 
-    void get(QMap<QString, QString> &texts)
+    template <typename Value> void get(QMap<QString, Value> &texts)
     {
         for (qsizetype left = count(); left > 0; --left) {
             QString key;
-            QString value;
+            Value value;
             get(key);
             get(value);
             texts.insert(texts.cend(), key, value);

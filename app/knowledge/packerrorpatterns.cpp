@@ -18,7 +18,7 @@ void readKind(const Cursor &at, ErrorPattern &result)
 {
     using enum ErrorPattern::Kind;
     const QStringList kinds =
-        QStringLiteral("reason symptom duty stuck difference dependency endpoint failure success")
+        QStringLiteral("reason symptom duty stuck difference dependency endpoint failure success change")
             .split(u' ');
     result.kind = ErrorPattern::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
     result.problem = at.text("problem");
@@ -36,10 +36,10 @@ QStringList placeholdersOf(const ErrorPattern &pattern)
     const auto ofProblem =
         QStringLiteral(" object name namespace field actual expected detail amount limit related "
                        "container machine workload pod count status");
+    const bool hasNamedValues =
+        !pattern.problem.isEmpty() || !pattern.fact.isEmpty() || pattern.kind == ErrorPattern::Kind::Change;
     return patternGroups(pattern.line)
-        + QString(QLatin1String("component node")
-                  + (pattern.problem.isEmpty() && pattern.fact.isEmpty() ? QString() : ofProblem))
-              .split(u' ');
+        + QString(QLatin1String("component node") + (hasNamedValues ? ofProblem : QString())).split(u' ');
 }
 
 } // namespace
@@ -72,8 +72,8 @@ void PackLoader::readErrorPattern(const Cursor &at)
     ErrorPattern result;
     result.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
     result.order = at.integer("order", 50, 0, 1'000);
-    result.line =
-        at.text("line", at.has("problem") || at.has("fact") ? Presence::Optional : Presence::Required);
+    const bool needsLine = !at.has("problem") && !at.has("fact") && at.text("kind") != u"change";
+    result.line = at.text("line", needsLine ? Presence::Required : Presence::Optional);
     result.fact =
         at.has("fact") ? readReference(at, "fact", Reference::Kind::Fact, m_notes.references) : QString();
     if (const QString mistake = at.has("line") ? linePatternError(result.line) : QString();

@@ -152,12 +152,34 @@ void readChanges(const Cursor &at, Action &action)
     }
 }
 
+int modeOf(const Cursor &at, int otherwise)
+{
+    bool isOctal = true;
+    const int mode = at.has("mode") ? at.text("mode").toInt(&isOctal, 8) : otherwise;
+    if (!isOctal || mode > 0777) {
+        at.child("mode").error(QStringLiteral("must be an octal mode such as \"0644\""));
+    }
+    return mode;
+}
+
+/// The engine fills in the settings and the earlier text (diagnose/revertfix.h).
+bool readRevert(const Cursor &at, Action &action)
+{
+    if (at.flag("revert", false)) {
+        action.changes.emplace_back().kind = TextChange::Kind::Revert;
+        action.mode = modeOf(at, action.mode);
+    }
+    return !action.changes.isEmpty();
+}
+
 void readEdit(const Cursor &at, Action &action)
 {
     action.kind = Action::Kind::Edit;
     action.file = absolutePath(at, "edit");
     action.isOptional = at.flag("ifThere", false);
-    readChanges(at, action);
+    if (!readRevert(at, action)) {
+        readChanges(at, action);
+    }
 }
 
 void readFileAction(const Cursor &at, Action &action)
@@ -166,11 +188,7 @@ void readFileAction(const Cursor &at, Action &action)
     action.file = absolutePath(at, "place");
     action.content = at.lines("content").toUtf8() + '\n';
     action.isOnControlPlane = at.flag("onControlPlane", false);
-    bool isOctal = true;
-    action.mode = at.has("mode") ? at.text("mode").toInt(&isOctal, 8) : action.mode;
-    if (!isOctal || action.mode > 0777) {
-        at.child("mode").error(QStringLiteral("must be an octal mode such as \"0644\""));
-    }
+    action.mode = modeOf(at, action.mode);
 }
 
 void readUnit(const Cursor &at, Action &action)
@@ -211,8 +229,11 @@ void readApiEdit(const Cursor &at, Action &action)
     action.apiObject = at.text("api", Presence::Required);
     action.command = QStringLiteral("{use:kubectl}");
     action.isOnControlPlane = true;
+    action.field = at.has("field") ? pathOf(at, "field") : QStringList();
+    if (readRevert(at, action)) {
+        return;
+    }
     if (at.has("field")) {
-        action.field = pathOf(at, "field");
         readChanges(at, action);
         return;
     }
@@ -250,10 +271,11 @@ QString actionKind(const Cursor &at)
 
 bool isAction(const Cursor &at)
 {
-    return at.object({"id",         "text",    "risk",  "if",      "check",         "seconds",      "edit",
-                      "format",     "changes", "place", "content", "mode",          "setAside",     "unit",
-                      "do",         "run",     "undo",  "was",     "touches",       "irreversible", "ifThere",
-                      "replacedBy", "api",     "field", "guarded", "onControlPlane"});
+    return at.object({"id",       "text",           "risk",    "if",         "check",   "seconds",
+                      "edit",     "format",         "changes", "place",      "content", "mode",
+                      "setAside", "unit",           "do",      "run",        "undo",    "was",
+                      "touches",  "irreversible",   "ifThere", "replacedBy", "api",     "field",
+                      "guarded",  "onControlPlane", "revert"});
 }
 
 Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions)

@@ -15,6 +15,54 @@ namespace gordian {
 
 namespace {
 
+QString expressionAt(const Cursor &at, const QString &pattern, int groups)
+{
+    if (const RE2 compiled(pattern.toStdString(), RE2::Quiet);
+        !pattern.isEmpty() && compiled.NumberOfCapturingGroups() < groups) {
+        at.error(groups > 0 ? QStringLiteral("must be a regular expression with a group for the name")
+                            : QStringLiteral("is not a regular expression"));
+    }
+    return pattern;
+}
+
+void readLineForm(const Cursor &at, StateItem &item)
+{
+    const auto expression = [&](const char *key, const QString &pattern, int groups) {
+        return at.has(key) ? expressionAt(at.child(key), pattern, groups) : QString();
+    };
+    const bool hasLines = item.fact.isEmpty() && item.object.isEmpty() && item.kind != ObjectKind::File;
+    item.section = at.text("section");
+    item.isEmptyIfAbsent = at.flag("emptyIfAbsent", false);
+    item.atBoot = at.text("atBoot");
+    item.pattern =
+        expression("pattern", at.text("pattern", hasLines ? Presence::Required : Presence::Optional), 1);
+    item.unless = expression("unless", at.text("unless"), 0);
+    item.heading = at.texts("heading");
+    expression("heading", item.heading.value(0), 1);
+    if (at.has("heading") && item.heading.size() != 2) {
+        at.child("heading").error(QStringLiteral("must be a regular expression and a prefix"));
+    }
+    for (const Cursor &copy : at.records("copies")) {
+        item.copies.insert(expressionAt(copy, copy.name(), 0),
+                           at.child("copies").text(qUtf8Printable(copy.name())));
+    }
+}
+
+void readRelevance(const Cursor &at, StateItem &item, PackLintInfo &notes)
+{
+    item.perRole = at.flag("perRole", false);
+    item.perNode = at.texts("perNode");
+    item.upgradeChanges = at.texts("upgradeChanges");
+    item.isReadAtStart = at.flag("readAtStart", false);
+    item.keep = at.texts("keep");
+    item.effects = at.texts("effects");
+    item.routine = at.texts("routine");
+    for (const Cursor &reader : at.records("readBy")) {
+        item.readBy.insert(reader.name(), at.child("readBy").texts(qUtf8Printable(reader.name())));
+        notes.references.append({Reference::Kind::Component, reader.name(), reader.place()});
+    }
+}
+
 StateItem readStateItem(const Cursor &at, PackLintInfo &notes)
 {
     QStringList kinds;
@@ -30,19 +78,14 @@ StateItem readStateItem(const Cursor &at, PackLintInfo &notes)
         {isFact ? Reference::Kind::Fact : Reference::Kind::Probe, at.text(source), at.child(source).place()});
     item.subjects = at.texts("subjects");
     item.name = at.text("name", isFact && item.subjects.isEmpty() ? Presence::Required : Presence::Optional);
-    item.section = at.text("section");
-    item.pattern =
-        at.text("pattern", isFact || item.kind == ObjectKind::File ? Presence::Optional : Presence::Required);
-    item.unless = at.text("unless");
-    if (at.has("pattern") && RE2(item.pattern.toStdString(), RE2::Quiet).NumberOfCapturingGroups() < 1) {
-        at.child("pattern").error(QStringLiteral("must be a regular expression with a group for the name"));
+    item.object = at.text("object");
+    item.fields = at.texts("fields");
+    if (at.has("object") && item.fields.isEmpty()) {
+        at.error(QStringLiteral("\"object\" needs \"fields\""));
     }
-    if (at.has("unless") && !RE2(item.unless.toStdString(), RE2::Quiet).ok()) {
-        at.child("unless").error(QStringLiteral("is not a regular expression"));
-    }
-    item.perRole = at.flag("perRole", false);
-    item.perNode = at.texts("perNode");
-    item.upgradeChanges = at.texts("upgradeChanges");
+    item.isClusterWide = at.flag("clusterWide", at.has("object"));
+    readLineForm(at, item);
+    readRelevance(at, item, notes);
     return item;
 }
 
@@ -54,8 +97,11 @@ void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> 
     for (const Cursor &at : pack.records("state")) {
         if (!at.name().contains(form) || findBy(items, at.name(), &StateItem::id)) {
             at.error(QStringLiteral("needs an ID of lowercase words that no other state item has"));
-        } else if (at.object({"kind", "name", "fact", "subjects", "probe", "section", "pattern", "unless",
-                              "perRole", "perNode", "upgradeChanges"})
+        } else if (at.object({"kind",           "name",        "fact",          "subjects", "probe",
+                              "section",        "pattern",     "unless",        "perRole",  "perNode",
+                              "upgradeChanges", "clusterWide", "emptyIfAbsent", "heading",  "atBoot",
+                              "object",         "fields",      "copies",        "readBy",   "readAtStart",
+                              "keep",           "effects",     "routine"})
                    && at.require("kind")) {
             items.append(readStateItem(at, notes));
         }

@@ -163,11 +163,12 @@ inline constexpr auto kFields<OverviewItem> = recordfields::all(&OverviewItem::i
                                                                 &OverviewItem::renewal);
 
 template <>
-inline constexpr auto kFields<StateItem> = recordfields::all(&StateItem::id, &StateItem::kind,
-                                                             &StateItem::name, &StateItem::fact,
-                                                             &StateItem::subjects, &StateItem::probe,
-                                                             &StateItem::section, &StateItem::pattern,
-                                                             &StateItem::unless, &StateItem::perRole,
-                                                             &StateItem::perNode, &StateItem::upgradeChanges);
+inline constexpr auto kFields<StateItem> = recordfields::all(
+    &StateItem::id, &StateItem::kind, &StateItem::name, &StateItem::fact, &StateItem::subjects,
+    &StateItem::probe, &StateItem::section, &StateItem::pattern, &StateItem::unless, &StateItem::perRole,
+    &StateItem::perNode, &StateItem::upgradeChanges, &StateItem::isClusterWide, &StateItem::isEmptyIfAbsent,
+    &StateItem::heading, &StateItem::atBoot, &StateItem::object, &StateItem::fields, &StateItem::copies,
+    &StateItem::readBy, &StateItem::isReadAtStart, &StateItem::keep, &StateItem::effects,
+    &StateItem::routine);
 
 } // namespace gordian

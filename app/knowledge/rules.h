@@ -178,6 +178,7 @@ struct ErrorPattern {
         Endpoint, ///< a route or firewall rule that can block a connection
         Failure, ///< a fixed form of failure in pasted text
         Success, ///< makes the errors before it history
+        Change, ///< the words for a change that is a cause; its ID says for which form of change
         Object ///< the words for a `problem` of API objects; `line`, if any, is matched against its message
     };
     QString id; ///< "file-missing"

@@ -8,11 +8,13 @@
 
 #include "core/fault.h"
 
+#include <QMap>
 #include <QStringList>
 
 namespace gordian {
 
-/// It has a `fact`, or a `probe` and a `pattern`, or a `probe` whose output is files.
+/// It has a `fact`, or a `probe` and a `pattern`, a `probe` and an `object`, or a `probe` whose output
+/// is files.
 struct StateItem {
     QString id;
     ObjectKind kind = ObjectKind::File;
@@ -22,10 +24,24 @@ struct StateItem {
     QString probe;
     QString section; ///< of the output that `pattern` reads; empty if it has none
     QString pattern; ///< RE2 for a line; its groups are the name and, optionally, the value
-    QString unless; ///< RE2 for lines that come and go with pods
+    QString unless; ///< RE2 for lines that come and go with pods, or for the parts of a file to ignore
     bool perRole = false; ///< control plane nodes may differ from workers
     QStringList perNode; ///< globs of the names that are not compared between nodes
     QStringList upgradeChanges; ///< globs of the names that an upgrade is expected to change
+    bool isClusterWide = false; ///< it belongs to no node
+    bool isEmptyIfAbsent = false; ///< the probe leaves out `section` if there is nothing in it
+    QStringList heading; ///< an RE2 for a line, and what it puts before the names that follow: "-t \1 "
+    QString atBoot; ///< the section with the values that the next boot loads
+    QString object; ///< the kind of API objects
+    QStringList fields; ///< of those objects; for a setting, the one field that holds a file
+    QMap<QString, QString> copies; ///< its files are earlier versions: RE2 for their path -> the original's
+
+    // The globs of these are matched by describesChange() in state/diff.h.
+    QMap<QString, QStringList> readBy; ///< by component
+    bool isReadAtStart = false; ///< a change takes effect when its reader starts
+    QStringList keep; ///< never reverted
+    QStringList effects; ///< brought about by failures
+    QStringList routine;
 };
 
 } // namespace gordian

@@ -36,7 +36,8 @@ namespace {
 #define GORDIAN_REQUIRED "{requiredDuringSchedulingIgnoredDuringExecution}"
 #define GORDIAN_TEMPLATE                                                                                     \
     "spec{replicas paused updateStrategy{rollingUpdate{partition}} template{metadata{labels} "               \
-    "spec{nodeName}}}"
+    "spec{nodeName nodeSelector serviceAccountName containers{name image resources{requests limits} "        \
+    "readinessProbe" GORDIAN_PROBE " livenessProbe" GORDIAN_PROBE "}}}}"
 #define GORDIAN_ROLLOUT "observedGeneration replicas readyReplicas updatedReplicas"
 
 constexpr auto kMetadata =
@@ -447,6 +448,27 @@ QByteArray listLine(const Kind &kind, const QString &space, bool isComplete)
 {
     return R"({"kind":")" + QByteArray(kind.name) + "List\","
         + compactJson({{"namespace", space}, {"complete", isComplete}}).mid(1) + '\n';
+}
+
+StoredList storedList(const QByteArray &lines, const QString &kind, qsizetype limit)
+{
+    const QByteArray prefix = R"({"kind":")" + kind.toLatin1();
+    StoredList list;
+    int number = 1;
+    for (qsizetype at = 0, end = 0; (end = lines.indexOf('\n', at)) >= 0; at = end + 1, ++number) {
+        const QByteArrayView line = QByteArrayView(lines).sliced(at, end - at);
+        const QByteArrayView rest = line.startsWith(prefix) ? line.sliced(prefix.size()) : QByteArrayView();
+        if (rest.startsWith('"') && list.lines.size() < limit) {
+            list.lines.append({number, line.toByteArray()});
+        } else if (rest.startsWith('"')) {
+            list.isCut = true;
+        } else if (rest.startsWith("List\"")) {
+            const Json ending = parseJson(line.toByteArray()).value_or(Json());
+            list.isComplete = isTrueAt(ending, "complete") && textAt(ending, "namespace").isEmpty();
+        }
+    }
+    list.isComplete = list.isComplete && !list.isCut;
+    return list;
 }
 
 QString listCommands(Purpose purpose)

@@ -6,6 +6,7 @@
 
 #include <QByteArray>
 #include <QString>
+#include <QVector>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -64,6 +65,15 @@ QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
 
 /// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.
 QByteArray listLine(const Kind &kind, const QString &space, bool isComplete);
+
+/// The objects of one kind among the stored `lines`, at most `limit`, and whether they are all in the
+/// cluster.
+struct StoredList {
+    QVector<std::pair<int, QByteArray>> lines; ///< with their numbers, from 1
+    bool isComplete = false;
+    bool isCut = false; ///< by `limit`
+};
+StoredList storedList(const QByteArray &lines, const QString &kind, qsizetype limit);
 
 /// For the script that reads the objects on a node: a line "list KIND PATH FIELDS" or "names KIND RESOURCE"
 /// for each kind. Each name and brace in FIELDS is a word.

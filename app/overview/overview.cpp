@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "overview/nodefacts.h"
+#include "state/messages.h"
 
 #include <QVersionNumber>
 
@@ -218,27 +219,74 @@ ClusterSnapshot softwareOn(const QVector<NodeFacts> &nodes, const KnowledgeBase 
     return snapshot;
 }
 
+QVector<CertificateExpiry> certificatesOf(const QVector<NodeFacts> &nodes, const QDateTime &collected,
+                                          const KnowledgeBase &knowledge)
+{
+    QVector<CertificateExpiry> all;
+    for (const OverviewItem &item : knowledge.overview()) {
+        if (item.shows == Field::Certificates && !knowledge.component(item.component)) {
+            all += expiriesOf(item, nodes, collected, knowledge);
+        }
+    }
+    std::ranges::stable_sort(all, {}, &CertificateExpiry::time);
+    return all;
+}
+
+void addFailures(ClusterSnapshot &snapshot, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
+{
+    for (const Finding &finding : diagnosis.findings) {
+        const Component *component = knowledge.component(finding.component);
+        if (finding.health == Health::Failed || finding.health == Health::Blocked) {
+            (component && component->tenant ? snapshot.failingWorkloads : snapshot.failures)
+                << findingKey(finding);
+        }
+    }
+    for (const FailureGroup &group : diagnosis.workloads.value_or(WorkloadCoverage()).groups) {
+        snapshot.failingWorkloads += mapped(group.workloads, &AffectedWorkload::subject);
+    }
+}
+
+/// Also fills in the health and role of each node of `state`.
+ClusterSnapshot snapshotFrom(ClusterState &state, const QVector<NodeFacts> &nodes, const Case &source,
+                             const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
+{
+    const QHash<QString, Health> healths = nodeHealths(diagnosis);
+    const QHash<QString, QStringList> messages = messageKindsOf(source, knowledge);
+    ClusterSnapshot snapshot = softwareOn(nodes, knowledge);
+    snapshot.time = collectionTime(source);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        NodeSnapshot &node = state.nodes[i].snapshot;
+        node.health = healths.value(node.id, Health::Unknown);
+        node.messages = messages.value(node.id);
+        state.nodes[i].role = nodes.at(i).role();
+        snapshot.nodes.append(node);
+    }
+    snapshot.objects = state.objects.snapshot.groups;
+    addFailures(snapshot, diagnosis, knowledge);
+    const QVector<CertificateExpiry> certificates = certificatesOf(nodes, snapshot.time, knowledge);
+    if (const CertificateExpiry *next = findBy(certificates, false, &CertificateExpiry::isOptional)) {
+        snapshot.certificateExpiry = next->time;
+        snapshot.certificateName = next->name.section(u'/', -1);
+    }
+    return snapshot;
+}
+
 } // namespace
 
 ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
 {
     const QVector<NodeFacts> nodes = NodeFacts::ofAllNodes(source, diagnosis, knowledge);
-    QVector<NodeState> states = readNodeStates(source, diagnosis, knowledge);
-    const QHash<QString, Health> healths = nodeHealths(diagnosis);
+    ClusterState state = readClusterState(source, diagnosis.facts, knowledge);
     const QHash<QString, bool> ready = readinessOf(nodes);
     ClusterOverview overview;
-    overview.snapshot = softwareOn(nodes, knowledge);
-    overview.snapshot.time = collectionTime(source);
+    overview.snapshot = snapshotFrom(state, nodes, source, diagnosis, knowledge);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
         NodeOverview node = describeNode(nodes.at(i));
-        node.health = healths.value(node.id, Health::Unknown);
+        node.health = overview.snapshot.nodes.at(i).health;
         if (ready.contains(node.name)) {
             node.isReady = ready.value(node.name);
         }
         overview.nodes.append(node);
-        states[i].snapshot = {node.id, node.name, node.health, states.at(i).snapshot.groups};
-        states[i].role = node.role;
-        overview.snapshot.nodes.append(states.at(i).snapshot);
     }
     for (const OverviewItem &item : knowledge.overview()) {
         if (const Component *component = knowledge.component(item.component)) {
@@ -246,28 +294,23 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
             if (item.shows == Field::Datastore) {
                 overview.datastore = describeDatastore(*component, nodes, diagnosis);
             }
-        } else if (item.shows == Field::Certificates) {
-            overview.allCertificates += expiriesOf(item, nodes, overview.snapshot.time, knowledge);
         }
     }
-    std::ranges::stable_sort(overview.allCertificates, {}, &CertificateExpiry::time);
+    overview.allCertificates = certificatesOf(nodes, overview.snapshot.time, knowledge);
     for (const CertificateExpiry &each : std::as_const(overview.allCertificates)) {
         if (std::ranges::count(overview.certificates, each.groupId, &CertificateExpiry::groupId) == 0) {
             overview.certificates.append(each);
         }
     }
-    overview.drift = driftBetween(states, knowledge);
-    const auto next = std::ranges::find(overview.certificates, false, &CertificateExpiry::isOptional);
-    if (next != overview.certificates.end()) {
-        overview.snapshot.certificateExpiry = next->time;
-        overview.snapshot.certificateName = next->name.section(u'/', -1);
-    }
+    overview.drift = driftBetween(state.nodes, knowledge);
     return overview;
 }
 
 ClusterSnapshot snapshotOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
 {
-    return overviewOf(source, diagnosis, knowledge).snapshot;
+    ClusterState state = readClusterState(source, diagnosis.facts, knowledge);
+    return snapshotFrom(state, NodeFacts::ofAllNodes(source, diagnosis, knowledge), source, diagnosis,
+                        knowledge);
 }
 
 QString softwareOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)

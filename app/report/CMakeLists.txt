@@ -6,11 +6,11 @@ gordian_add_module(report
             document/preflightreport.cpp
             formats/brief.cpp formats/calendar.cpp formats/html.cpp formats/htmlblocks.cpp formats/htmlgraph.cpp
             formats/htmlnetwork.cpp formats/htmlpieces.cpp formats/htmltimeline.cpp formats/htmlverdict.cpp
-            formats/jsonfilter.cpp formats/jsonfixrun.cpp formats/jsonheadline.cpp formats/jsonnetwork.cpp
+            formats/jsonchanges.cpp formats/jsonfilter.cpp formats/jsonfixrun.cpp formats/jsonheadline.cpp formats/jsonnetwork.cpp
             formats/renderdocument.cpp formats/renderhtml.cpp formats/renderjson.cpp formats/rendermarkdown.cpp
             formats/renderpdf.cpp
-            summary/annotatedtext.cpp summary/anonymizationnote.cpp summary/caseformatter.cpp summary/clustercheck.cpp
-            summary/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/faulttext.cpp summary/fixruntranscript.cpp
+            summary/annotatedtext.cpp summary/anonymizationnote.cpp summary/caseformatter.cpp changes/changesummary.cpp
+            summary/clustercheck.cpp changes/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/faulttext.cpp summary/fixruntranscript.cpp
             summary/graphsummary.cpp summary/headline.cpp summary/impactsummary.cpp summary/incident.cpp
             summary/leadingsymptom.cpp summary/manualsteps.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
             summary/postmortem.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp

@@ -1,10 +1,11 @@
 gordian_add_module(session
-    SOURCES casewriter.cpp collectionplan.cpp diagnosisrunner.cpp exportedcase.cpp filereading.cpp fleet.cpp
+    SOURCES casewriter.cpp changediff.cpp collectionplan.cpp diagnosisrunner.cpp exportedcase.cpp filereading.cpp fleet.cpp
             hostkeyqueue.cpp investigation.cpp kubeconfigsource.cpp libraries.cpp privatememory.cpp probefollower.cpp secretqueue.cpp
             secretstore.cpp sessionlog.cpp terminalcommand.cpp textsource.cpp
-            clusters/clusterchecker.cpp clusters/clusterstore.cpp clusters/clustertracker.cpp
+            clusters/clusterchecker.cpp clusters/clusterstore.cpp clusters/clustertracker.cpp clusters/schedule.cpp
+            clusters/snapshotstore.cpp
             fixing/fixrunner.cpp fixing/nodewatch.cpp fixing/offercheck.cpp fixing/plandraft.cpp fixing/preconditioncheck.cpp
-            fixing/restart.cpp
+            fixing/restart.cpp fixing/reverttrial.cpp
     LINK gordian_anonymize gordian_collect gordian_casefile gordian_diagnose gordian_inventory gordian_network
          gordian_overview gordian_pluginhost gordian_fix gordian_transport
     PRIVATE_LINK Qt6::Concurrent Qt6Keychain::Qt6Keychain gordian_guard gordian_report

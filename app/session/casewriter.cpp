@@ -237,6 +237,11 @@ void CaseWriter::setTitle(const QString &title)
     enqueue([title](CaseStore &store) { return store.setTitle(title); });
 }
 
+void CaseWriter::setBaseline(const Baseline &baseline)
+{
+    enqueue([baseline](CaseStore &store) { return store.setBaseline(baseline); });
+}
+
 void CaseWriter::setUnfinished(bool unfinished)
 {
     enqueue([unfinished](CaseStore &store) { return store.setUnfinished(unfinished); });

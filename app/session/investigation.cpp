@@ -29,8 +29,10 @@ struct Investigation::Private {
     }
 
     Collector *collectorOf(const QString &node) const { return collectorByNode.value(node); }
+    void recordNode(Investigation &owner, const NodeRecord &record);
+    void recordArtifact(Investigation &owner, const Artifact &artifact);
     void dropLeftovers(const QString &node);
-    void saveBaseline(const QVector<Node> &nodes);
+    void keepDiagnosis(const QVector<Node> &nodes);
     void removeArtifacts(const std::function<bool(const Artifact &)> &matches)
     {
         for (const Artifact &artifact : std::as_const(investigated.artifacts)) {
@@ -63,6 +65,7 @@ struct Investigation::Private {
     QHash<QString, QSet<QString>> arrived; ///< probes of the current run, by node
     QSet<QString> unverified; ///< nodes whose evidence was read from a file or collected at another address
     QSet<QString> unverifiedInDiagnosis; ///< the same for `diagnosis`, which lags behind the case
+    bool isBaselineFromFile = false;
 };
 
 namespace {
@@ -310,6 +313,7 @@ void Investigation::replaceCase(Case replacement, const QString &resumePath)
     d->changes.reset();
     d->unverified = d->unverifiedInDiagnosis = dropAmbiguousRecords(replacement);
     d->investigated = std::move(replacement);
+    d->isBaselineFromFile = d->investigated.baseline.exists();
     // "Local" meant the machine that saved the case. Here it would collect this workstation's files.
     for (NodeRecord &record : d->investigated.nodes) {
         record.node.via = record.node.via == Via::Local ? Via::Offline : record.node.via;
@@ -317,6 +321,26 @@ void Investigation::replaceCase(Case replacement, const QString &resumePath)
     emit caseReplaced();
     emit nodesChanged();
     d->runner.request(d->investigated);
+}
+
+void Investigation::setBaseline(const Baseline &baseline)
+{
+    d->isBaselineFromFile = false;
+    if (d->investigated.baseline != baseline) {
+        d->investigated.baseline = baseline;
+        d->writer.setBaseline(baseline);
+        if (!d->investigated.artifacts.isEmpty()) {
+            d->runner.request(d->investigated);
+        }
+    }
+}
+
+void Investigation::setChangeMarks(const ChangeMarks &marks)
+{
+    d->investigated.baseline.marks = marks;
+    d->writer.setBaseline(d->investigated.baseline);
+    d->runner.request(d->investigated);
+    emit changesMarked();
 }
 
 QStringList Investigation::addNodes(const QVector<Node> &nodes)
@@ -394,7 +418,7 @@ void Investigation::changeConnection(const Node &changed)
     emit nodeChanged(node.id);
 }
 
-void Investigation::Private::saveBaseline(const QVector<Node> &nodes)
+void Investigation::Private::keepDiagnosis(const QVector<Node> &nodes)
 {
     QDateTime last;
     for (const Artifact &artifact : std::as_const(investigated.artifacts)) {
@@ -437,8 +461,11 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
     if (nodes.isEmpty()) {
         return;
     }
+    if (d->isBaselineFromFile) {
+        setBaseline({});
+    }
     if (!isCollecting() && since == ChangeBaseline::LastRun) {
-        d->saveBaseline(nodes);
+        d->keepDiagnosis(nodes);
     }
     CollectionPlan plan{nodes, options,
                         [this](const NodeRecord &node, int wave, const QVector<Artifact> &soFar) {
@@ -449,7 +476,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
         if (options.networkTests) {
             addNetworkTests(plan, d->investigated, d->unverified,
                             plugins().approvals().runnable(knowledge().probes()),
-                            [this](const Artifact &summary) { handleArtifact(summary); });
+                            [this](const Artifact &summary) { d->recordArtifact(*this, summary); });
         }
         d->removeArtifacts(isNetworkTestOutput);
     }
@@ -474,8 +501,10 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
 void Investigation::follow(Collector &collector)
 {
     connect(&collector, &Collector::progressChanged, this, &Investigation::nodeChanged);
-    connect(&collector, &Collector::nodeChanged, this, &Investigation::handleNode);
-    connect(&collector, &Collector::artifactCollected, this, &Investigation::handleArtifact);
+    connect(&collector, &Collector::nodeChanged, this,
+            [this](const NodeRecord &record) { d->recordNode(*this, record); });
+    connect(&collector, &Collector::artifactCollected, this,
+            [this](const Artifact &artifact) { d->recordArtifact(*this, artifact); });
     connect(&collector, &Collector::ran, this, &Investigation::note);
     connect(&collector, &Collector::nodeFinished, this, [this](const QString &node) {
         d->questions.forgetNode(node);
@@ -520,14 +549,14 @@ void Investigation::retire(Collector *collector)
     }
 }
 
-void Investigation::handleNode(const NodeRecord &record)
+void Investigation::Private::recordNode(Investigation &owner, const NodeRecord &record)
 {
-    NodeRecord *known = d->investigated.node(record.node.id);
+    NodeRecord *known = investigated.node(record.node.id);
     if (known == nullptr) {
         return; // removed meanwhile
     }
     if (record.state == ConnectState::Opened || record.state == ConnectState::Running) {
-        d->questions.secrets.nodeOpened(record.node.id);
+        questions.secrets.nodeOpened(record.node.id);
     }
     if (record.state != known->state || record.failure.has_value() != known->failure.has_value()) {
         logState(record);
@@ -537,30 +566,30 @@ void Investigation::handleNode(const NodeRecord &record)
     if (!record.connection.place.isEmpty() && (known->connection.place.isEmpty() || gotHandshake)) {
         // Queued: the collector is still on the stack.
         QMetaObject::invokeMethod(
-            this, [this, node = record.node.id] { dropIfDuplicate(*this, node); }, Qt::QueuedConnection);
+            &owner, [&owner, node = record.node.id] { dropIfDuplicate(owner, node); }, Qt::QueuedConnection);
     }
     *known = record;
-    d->writer.put(record);
-    emit nodeChanged(record.node.id);
+    writer.put(record);
+    emit owner.nodeChanged(record.node.id);
     if (ended) {
-        d->runner.request(d->investigated);
+        runner.request(investigated);
     }
 }
 
-void Investigation::handleArtifact(const Artifact &artifact)
+void Investigation::Private::recordArtifact(Investigation &owner, const Artifact &artifact)
 {
-    if (d->investigated.node(artifact.node) == nullptr) {
+    if (investigated.node(artifact.node) == nullptr) {
         return;
     }
-    d->investigated.put(artifact);
-    d->writer.put(artifact);
+    investigated.put(artifact);
+    writer.put(artifact);
     if (!isNetworkTestOutput(artifact)) { // a node that only joins the tests keeps its other output
-        d->arrived[artifact.node].insert(artifact.probe);
+        arrived[artifact.node].insert(artifact.probe);
     }
-    emit artifactArrived(artifact.node, artifact.probe);
+    emit owner.artifactArrived(artifact.node, artifact.probe);
     // A lost packet means nothing until the last step has run; the nodes finish then, which requests one.
     if (!isNetworkTestOutput(artifact)) {
-        d->runner.request(d->investigated);
+        runner.request(investigated);
     }
 }
 

@@ -58,6 +58,11 @@ public:
     void saveLater(const QString &path); ///< emits saved() or savingFailed()
     QString filePath() const; ///< empty: not on disk yet
 
+    /// What the next diagnoses are compared with. Reverts write its files to nodes, so the baseline of an
+    /// opened case is dropped when a node is collected, unless it was set here.
+    void setBaseline(const Baseline &baseline);
+    void setChangeMarks(const ChangeMarks &marks); ///< emits changesMarked()
+
     /// Adds the new nodes, assigns IDs and returns them.
     QStringList addNodes(const QVector<Node> &nodes);
     void removeNode(const QString &node);
@@ -94,6 +99,7 @@ signals:
     void artifactArrived(const QString &node, const QString &probe);
     void leftOut(const gordian::SkippedHost &node); ///< removed as a duplicate of another node
     void diagnosisChanged();
+    void changesMarked();
     void offerWithheld(); ///< only the next step of diagnosis() has changed
     void collectingChanged(bool collecting);
     void saved(const QString &path);
@@ -106,8 +112,6 @@ private:
     void follow(Collector &collector);
     void retire(Collector *collector);
     void handleDiagnosis(const Diagnosis &diagnosis);
-    void handleNode(const NodeRecord &record);
-    void handleArtifact(const Artifact &artifact);
 
     struct Private;
     std::unique_ptr<Private> d;

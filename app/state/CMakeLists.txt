@@ -1,6 +1,4 @@
-# SPDX-FileCopyrightText: 2026 The Gordian authors
-# SPDX-License-Identifier: Apache-2.0
 gordian_add_module(state
-    SOURCES configfile.cpp diff.cpp nodestate.cpp
+    SOURCES apifields.cpp configfile.cpp diff.cpp messages.cpp nodestate.cpp references.cpp revertedtext.cpp
     LINK gordian_core gordian_knowledge
-    PRIVATE_LINK gordian_guard PkgConfig::RE2 yaml-cpp)
+    PRIVATE_LINK gordian_guard gordian_kube gordian_sdk PkgConfig::RE2 yaml-cpp)

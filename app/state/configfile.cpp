@@ -3,6 +3,7 @@
 
 #include "state/configfile.h"
 
+#include "core/json.h"
 #include "core/text/toml.h"
 #include "core/text/yamltree.h"
 
@@ -172,28 +173,40 @@ void addLines(SettingList &list, const QString &text)
 
 } // namespace
 
-std::optional<FileSettings> settingsOfFile(const QString &path, const QByteArray &text)
+TextFormat formatOfFile(const QString &path, const QByteArray &text)
 {
     const QString suffix = path.section(u'.', -1);
+    if (path.section(u'/', -1).contains(u".toml")) { // also a copy, or a template
+        return TextFormat::Toml;
+    }
     // A CNI configuration and a drop-in of the kubelet both end in .conf.
-    const bool isJson = text.trimmed().startsWith('{');
-    const bool isYaml = text.startsWith("apiVersion:") || text.contains("\napiVersion:");
+    const bool isYaml = suffix == u"yaml" || suffix == u"yml";
+    if (suffix == u"json" || suffix == u"conflist" || (!isYaml && text.trimmed().startsWith('{'))) {
+        return TextFormat::Json;
+    }
+    return isYaml || text.startsWith("apiVersion:") || text.contains("\napiVersion:") ? TextFormat::Yaml
+                                                                                      : TextFormat::Lines;
+}
+
+std::optional<FileSettings> settingsOfText(TextFormat format, const QByteArray &text)
+{
     SettingList list;
-    if (suffix == u"toml") {
+    if (format == TextFormat::Toml) {
         try {
             addToml(list, {}, parseToml({text.constData(), std::size_t(text.size())}));
         } catch (const toml::parse_error &) {
             return std::nullopt;
         }
-    } else if (isJson || isYaml
-               || QStringList{u"yaml"_s, u"yml"_s, u"json"_s, u"conflist"_s}.contains(suffix)) {
+    } else if (format == TextFormat::Lines) {
+        addLines(list, QString::fromUtf8(text));
+    } else {
+        // The YAML parser knows the lines, but forgives a trailing comma. The secret filter may drop quotes.
+        const bool isJson = format == TextFormat::Json;
         const auto tree = yamlTree(isJson ? QByteArray(text).replace('\t', ' ') : text);
-        if (!tree) {
+        if (!tree || (isJson && !text.contains("withheld") && !parseJson(text))) {
             return std::nullopt;
         }
         addYaml(list, {}, *tree);
-    } else {
-        addLines(list, QString::fromUtf8(text));
     }
     return list.found();
 }

@@ -6,6 +6,8 @@
 // Splits a configuration file into its settings, so that a comment, a quote or a reordering is no change.
 // The text is untrusted. Pure; any thread.
 
+#include "core/fixing/fix.h"
+
 #include <QString>
 #include <QVector>
 
@@ -26,8 +28,10 @@ struct FileSettings {
     bool isComplete = true; ///< false if they would take more than a few megabytes
 };
 
-/// YAML, JSON and TOML are told by `path` or by the text; anything else is read as lines of "KEY=VALUE" or
-/// "KEY VALUE", in optional sections. nullopt if the syntax is invalid.
-std::optional<FileSettings> settingsOfFile(const QString &path, const QByteArray &text);
+/// YAML, JSON and TOML are told by `path` or by the text; anything else is lines.
+TextFormat formatOfFile(const QString &path, const QByteArray &text);
+
+/// Lines have the form "KEY=VALUE" or "KEY VALUE", in optional sections. nullopt if the syntax is invalid.
+std::optional<FileSettings> settingsOfText(TextFormat format, const QByteArray &text);
 
 } // namespace gordian

@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "knowledge/knowledgebase.h"
+#include "state/messages.h"
 
 #include <QRegularExpression>
 #include <QVersionNumber>
@@ -24,34 +25,18 @@ QString labelIn(const ObjectGroup &group, const QString &name)
     return group.owner.isEmpty() ? name : QString(group.owner + u' ' + name);
 }
 
-QString itemOfGroup(const QString &key)
+/// Adds the values of `earlier` that `groups` lacks because they were not collected.
+void addLastKnown(ObjectGroups &groups, const ObjectGroups &earlier)
 {
-    return key.section(u' ', 0, 0);
-}
-
-/// By name if that is unique, because an ID depends on how the node was addressed.
-const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeSnapshot &node)
-{
-    const bool isUnique = std::ranges::count(snapshot.nodes, node.name, &NodeSnapshot::name) == 1;
-    const auto key = isUnique ? &NodeSnapshot::name : &NodeSnapshot::id;
-    return findBy(snapshot.nodes, node.*key, key);
-}
-
-QVector<ObjectChange> changesOfGroup(const QString &key, const ObjectGroup &before, const ObjectGroup &after)
-{
-    QMap<QString, QString> all = before.values;
-    all.insert(after.values);
-    QVector<ObjectChange> changes;
-    for (auto name = all.keyBegin(); name != all.keyEnd(); ++name) {
-        const auto oldValue = before.value(*name);
-        const auto newValue = after.value(*name);
-        if (oldValue && newValue && *oldValue != *newValue) {
-            const ObjectKind kind = name->startsWith(u"--") ? ObjectKind::Flag : after.kind;
-            changes.append(
-                {{kind, *name, after.in}, labelIn(after, *name), *oldValue, *newValue, {}, itemOfGroup(key)});
+    for (const auto &[key, group] : earlier.asKeyValueRange()) {
+        const bool isDeleted = !group.in.isEmpty() && groups.value(group.item).value(group.in) == QString();
+        if (const ObjectGroup own = groups.value(key); !isDeleted && !own.isComplete && !own.isCut) {
+            ObjectGroup merged = group;
+            merged.values.insert(own.values);
+            merged.text = own.values.isEmpty() ? merged.text : own.text;
+            groups.insert(key, merged);
         }
     }
-    return changes;
 }
 
 /// One group on one node.
@@ -126,21 +111,77 @@ void addDrift(const QString &key, const StateItem &item, const QVector<Peer> &pe
 
 } // namespace
 
+QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGroup &after)
+{
+    QVector<ObjectChange> changes;
+    if (before.values == after.values) {
+        return changes;
+    }
+    QMap<QString, QString> all = before.values;
+    all.insert(after.values);
+    for (auto name = all.keyBegin(); name != all.keyEnd(); ++name) {
+        const auto oldValue = before.value(*name);
+        const auto newValue = after.value(*name);
+        if (oldValue && newValue && *oldValue != *newValue) {
+            const ObjectKind kind = name->startsWith(u"--") ? ObjectKind::Flag : after.kind;
+            changes.append(
+                {{kind, *name, after.in}, labelIn(after, *name), *oldValue, *newValue, {}, after.item});
+        }
+    }
+    return changes;
+}
+
+QString directionOf(const ObjectChange &change)
+{
+    const bool isWhole = change.object.in.isEmpty();
+    return isWhole && change.before.isEmpty() ? u"added"_s
+        : isWhole && change.after.isEmpty()   ? u"removed"_s
+                                              : u"changed"_s;
+}
+
+bool describesChange(const QStringList &globs, const ObjectChange &change)
+{
+    const QString name = QString(change.object.in + u' ' + change.object.name).trimmed();
+    return anyGlobMatches(globs, name)
+        || anyGlobMatches(globs, u"%1 %2=%3"_s.arg(directionOf(change), name, change.after));
+}
+
+/// By name if that is unique, because an ID depends on how the node was addressed.
+const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeSnapshot &node)
+{
+    const bool isUnique = std::ranges::count(snapshot.nodes, node.name, &NodeSnapshot::name) == 1;
+    const auto key = isUnique ? &NodeSnapshot::name : &NodeSnapshot::id;
+    const NodeSnapshot *same = findBy(snapshot.nodes, node.*key, key);
+    const bool isReplaced =
+        same && !same->hostKey.isEmpty() && !node.hostKey.isEmpty() && same->hostKey != node.hostKey;
+    return isReplaced ? nullptr : same;
+}
+
+bool isUpgrade(const ClusterSnapshot &before, const ClusterSnapshot &after)
+{
+    const auto earlier = QVersionNumber::fromString(before.kubernetesVersion);
+    return !earlier.isNull() && earlier < QVersionNumber::fromString(after.kubernetesVersion);
+}
+
 QVector<ObjectChange> changesBetween(const ClusterSnapshot &before, const ClusterSnapshot &after)
 {
     std::map<std::tuple<bool, QString, QString, QString, QString>, ObjectChange> merged;
-    for (const NodeSnapshot &node : after.nodes) {
-        const NodeSnapshot *earlier = sameNodeIn(before, node);
-        for (auto group = node.groups.cbegin(); earlier && group != node.groups.cend(); ++group) {
-            for (const ObjectChange &each :
-                 changesOfGroup(group.key(), earlier->groups.value(group.key()), *group)) {
+    const auto add = [&](const ObjectGroups &earlier, const ObjectGroups &later, const QStringList &nodes) {
+        for (const auto &[key, group] : later.asKeyValueRange()) {
+            for (const ObjectChange &each : changesOfGroup(earlier.value(key), group)) {
                 merged
                     .try_emplace({each.after.isEmpty(), each.label, each.object.in, each.before, each.after},
                                  each)
-                    .first->second.nodes.append(node.name);
+                    .first->second.nodes += nodes;
             }
         }
+    };
+    for (const NodeSnapshot &node : after.nodes) {
+        if (const NodeSnapshot *earlier = sameNodeIn(before, node)) {
+            add(earlier->groups, node.groups, {node.name});
+        }
     }
+    add(before.objects, after.objects, {});
     QVector<ObjectChange> changes;
     for (const auto &[order, change] : merged) {
         changes.append(change);
@@ -151,19 +192,27 @@ QVector<ObjectChange> changesBetween(const ClusterSnapshot &before, const Cluste
 ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
                                 const KnowledgeBase &knowledge)
 {
-    const auto earlier = QVersionNumber::fromString(before.kubernetesVersion);
-    const bool isUpgrade = !earlier.isNull() && earlier < QVersionNumber::fromString(after.kubernetesVersion);
-    ClusterComparison comparison;
-    for (const ObjectChange &change : changesBetween(before, after)) {
-        const StateItem *item = findBy(knowledge.state(), change.item, &StateItem::id);
-        const bool isExpected = isUpgrade && item && anyGlobMatches(item->upgradeChanges, change.object.name);
-        (isExpected ? comparison.expected : comparison.unexpected).append(change);
+    // The operator has paired them, so a node that was reinstalled in between is still the same.
+    ClusterSnapshot paired = before;
+    for (NodeSnapshot &node : paired.nodes) {
+        node.hostKey.clear();
     }
-    for (const auto &[one, other] : {std::pair(&before, &after), std::pair(&after, &before)}) {
+    ClusterComparison comparison;
+    for (const ObjectChange &change : changesBetween(paired, after)) {
+        const StateItem *item = findBy(knowledge.state(), change.item, &StateItem::id);
+        const bool isExpected =
+            isUpgrade(before, after) && item && anyGlobMatches(item->upgradeChanges, change.object.name);
+        if (!item || !describesChange(item->routine, change)) {
+            (isExpected ? comparison.expected : comparison.unexpected).append(change);
+        }
+    }
+    for (const auto &[one, other] :
+         {std::pair(&std::as_const(paired), &after), std::pair(&after, &std::as_const(paired))}) {
         for (const NodeSnapshot &node : one->nodes) {
             if (const NodeSnapshot *same = sameNodeIn(*other, node); !same || same->groups.isEmpty()) {
                 comparison.unmatchedNodes.append(node.name);
             }
+            comparison.isCut = comparison.isCut || std::ranges::any_of(node.groups, &ObjectGroup::isCut);
         }
     }
     comparison.unmatchedNodes.removeDuplicates();
@@ -173,17 +222,13 @@ ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnap
 ClusterSnapshot withLastKnownValues(ClusterSnapshot current, const ClusterSnapshot &earlier)
 {
     for (NodeSnapshot &node : current.nodes) {
-        const NodeSnapshot *old = findBy(earlier.nodes, node.id, &NodeSnapshot::id);
-        const QMap<QString, ObjectGroup> known = old ? old->groups : QMap<QString, ObjectGroup>();
-        for (auto group = known.cbegin(); group != known.cend(); ++group) {
-            const bool isDeleted = !group->in.isEmpty()
-                && node.groups.value(itemOfGroup(group.key())).value(group->in) == QString();
-            if (ObjectGroup merged = *group; !isDeleted && !node.groups.value(group.key()).isComplete) {
-                merged.values.insert(node.groups.value(group.key()).values);
-                node.groups.insert(group.key(), merged);
-            }
+        if (const NodeSnapshot *old = sameNodeIn(earlier, node)) {
+            addLastKnown(node.groups, old->groups);
+            node.hostKey = node.hostKey.isEmpty() ? old->hostKey : node.hostKey;
+            node.messages = joinedMessageKinds(node.messages, old->messages);
         }
     }
+    addLastKnown(current.objects, earlier.objects);
     return current;
 }
 
@@ -197,7 +242,7 @@ Drift driftBetween(const QVector<NodeState> &nodes, const KnowledgeBase &knowled
     }
     Drift drift;
     for (auto each = peers.cbegin(); each != peers.cend(); ++each) {
-        addDrift(each.key(), *findBy(knowledge.state(), itemOfGroup(each.key()), &StateItem::id), *each,
+        addDrift(each.key(), *findBy(knowledge.state(), each->first().group->item, &StateItem::id), *each,
                  drift);
     }
     for (QVector<ComparedSetting> *list : {&drift.different, &drift.identical}) {

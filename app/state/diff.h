@@ -10,28 +10,35 @@
 
 namespace gordian {
 
-/// The same change of one object on one or more nodes.
-struct ObjectChange {
-    ObjectRef object;
-    QString label; ///< "kubelet maxPods"; an identifier, never translated
-    QString before; ///< empty: not set
-    QString after; ///< empty: not set
-    QStringList nodes; ///< names
-    QString item = {}; ///< StateItem::id
-};
+/// The values that both groups know, and that differ. Without nodes.
+QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGroup &after);
 
-/// Ordered by label, those that were removed last. A node or a value that only one of the checks collected is
-/// not a change.
+/// Whether a glob of a StateItem matches "IN NAME" or "HOW IN NAME=VALUE", where HOW is added, removed or
+/// changed. An object that is in no file has no IN.
+bool describesChange(const QStringList &globs, const ObjectChange &change);
+/// "added", "removed" or "changed": of the file if it is about a whole one, and of any other object by
+/// itself.
+QString directionOf(const ObjectChange &change);
+
+/// The same machine in another check; null if there is none. Points into `snapshot`.
+const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeSnapshot &node);
+
+/// Ordered by label, those that were removed last; the same change on several nodes is one. A node or a value
+/// that only one of the checks collected is not a change.
 QVector<ObjectChange> changesBetween(const ClusterSnapshot &before, const ClusterSnapshot &after);
 
 struct ClusterComparison {
     QVector<ObjectChange> unexpected;
     QVector<ObjectChange> expected; ///< of the upgrade between the two checks; empty if there was none
     QStringList unmatchedNodes; ///< names of those that only one check has any state for
+    bool isCut = false; ///< a list was too long to compare in full
 };
 
+/// Without routine changes.
 ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
                                 const KnowledgeBase &knowledge);
+
+bool isUpgrade(const ClusterSnapshot &before, const ClusterSnapshot &after);
 
 /// `current`, with the values of `earlier` that it did not collect. A change is then found even if the node
 /// was unreachable during the checks in between.

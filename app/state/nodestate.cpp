@@ -4,10 +4,14 @@
 #include "state/nodestate.h"
 
 #include "core/completeness.h"
+#include "core/json.h"
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "guard/secretfilter.h"
 #include "knowledge/knowledgebase.h"
+#include "kube/kinds.h"
+#include "sdk/parts.h"
+#include "state/apifields.h"
 #include "state/configfile.h"
 
 #include <QCryptographicHash>
@@ -24,7 +28,9 @@ namespace {
 
 // Snapshots are kept, so a node must not be able to make them large.
 constexpr qsizetype kMaxLength = 500;
-constexpr qsizetype kMaxValuesPerNode = 4000;
+constexpr qsizetype kMaxValuesPerItem = 6000;
+constexpr qsizetype kMaxTextPerItem = 1024 * 1024;
+constexpr qsizetype kMaxObjectsPerKind = 500;
 constexpr qsizetype kMaxFileBytes = 256 * 1024;
 
 /// The hash shows a change beyond the end.
@@ -39,29 +45,12 @@ QString abridged(const QString &value)
                                              .left(kHashLength)));
 }
 
-struct TextPart {
-    QString name;
-    QByteArray text;
-    int firstLine = 1;
-};
-
-QVector<TextPart> partsOf(const Artifact &artifact)
-{
-    if (artifact.sections.isEmpty()) {
-        return {{{}, artifact.output}};
-    }
-    return mapped(artifact.sections, [&](const Section &each) {
-        return TextPart{each.name, artifact.output.mid(each.offset, each.length),
-                        artifact.lineAt(each.offset)};
-    });
-}
-
 /// `systemctl cat` prints the files of a unit as one text, each after a comment with its path.
-QVector<TextPart> filesOf(const Artifact &artifact)
+QVector<Part> filesOf(const Artifact &artifact)
 {
-    QVector<TextPart> files;
-    for (const TextPart &part : partsOf(artifact)) {
-        files += part.name.startsWith(u'/') ? QVector{part} : QVector<TextPart>();
+    QVector<Part> files;
+    for (const Part &part : partsOf(artifact)) {
+        files += part.name.startsWith(u'/') ? QVector{part} : QVector<Part>();
         int number = part.firstLine;
         for (const QByteArray &line : part.name.isEmpty() ? part.text.split('\n') : QByteArrayList()) {
             const bool isApart = files.isEmpty() || files.last().text.endsWith("\n\n");
@@ -76,23 +65,55 @@ QVector<TextPart> filesOf(const Artifact &artifact)
     return files;
 }
 
+/// The other lines keep their numbers.
+QByteArray withoutMatches(const QByteArray &text, const RE2 &pattern)
+{
+    const re2::StringPiece all(text.constData(), std::size_t(text.size()));
+    QByteArray kept;
+    qsizetype at = 0;
+    for (re2::StringPiece found;
+         pattern.Match(all, std::size_t(at), all.size(), RE2::UNANCHORED, &found, 1) && !found.empty();) {
+        const qsizetype start = found.data() - all.data();
+        kept += text.mid(at, start - at) + QByteArray(std::ranges::count(found, '\n'), '\n');
+        at = start + qsizetype(found.size());
+    }
+    return kept + text.mid(at);
+}
+
+/// A pasted excerpt or a failed command cannot show that something is absent.
+bool isReliable(const Artifact &artifact)
+{
+    return artifact.answered() && isWhole(artifact) && artifact.exitCode == 0 && artifact.note != PastedNote;
+}
+
 /// Most nodes have the same files and values, so each is parsed and filtered once.
 class StateReader {
 public:
-    NodeState read(const Case &source, const NodeRecord &record, const QVector<const Fact *> &facts,
-                   const KnowledgeBase &knowledge);
+    explicit StateReader(const KnowledgeBase &knowledge) : m_knowledge(knowledge) { }
+
+    /// Adds one item of one node to `into`.
+    void read(const StateItem &item, const NodeRecord &record, const Artifact *artifact,
+              const QVector<const Fact *> &facts, NodeState &into);
 
 private:
-    void open(const QString &key, const ObjectGroup &group, const SourceRef &start);
-    void add(const QString &key, const FileSetting &setting);
-    void addFacts(const StateItem &item, const QVector<const Fact *> &facts,
-                  const Distribution &distribution);
-    void addFiles(const StateItem &item, const Artifact &artifact);
-    void addLines(const StateItem &item, const Artifact &artifact);
+    ObjectGroup &open(const QString &key, ObjectGroup group, const SourceRef &start);
+    bool add(ObjectGroup &group, const QString &name, const QString &value);
+    void addSetting(const QString &key, const FileSetting &setting);
+    void addFacts(const QVector<const Fact *> &facts);
+    void addFile(const Part &file, const QString &owner, const SourceRef &start);
+    void addFiles(const Artifact &artifact);
+    void moveToCopies();
+    void addObjects(const Artifact &artifact);
+    void forEachValue(const Part &part, const std::function<void(const FileSetting &)> &take);
+    void addLines(const Artifact &artifact);
     const RE2 &compiled(const QString &pattern);
 
-    NodeState m_node;
-    qsizetype m_room = 0;
+    const KnowledgeBase &m_knowledge;
+    const StateItem *m_item = nullptr;
+    const Distribution *m_distribution = nullptr;
+    NodeState *m_node = nullptr;
+    qsizetype m_values = 0; ///< of this item on this node
+    qsizetype m_text = 0;
     QHash<QString, bool> m_isSecret;
     QHash<std::pair<QString, QByteArray>, std::optional<FileSettings>> m_files;
     std::map<QString, RE2> m_patterns;
@@ -103,150 +124,280 @@ const RE2 &StateReader::compiled(const QString &pattern)
     return m_patterns.try_emplace(pattern, pattern.toStdString(), RE2::Quiet).first->second;
 }
 
-void StateReader::open(const QString &key, const ObjectGroup &group, const SourceRef &start)
+ObjectGroup &StateReader::open(const QString &key, ObjectGroup group, const SourceRef &start)
 {
-    m_node.snapshot.groups.insert(key, group);
-    m_node.sources.insert(key, {start, {}});
+    group.item = m_item->id;
+    m_node->sources.insert(key, {start, {}});
+    return *m_node->snapshot.groups.insert(key, group);
 }
 
-void StateReader::add(const QString &key, const FileSetting &setting)
+bool StateReader::add(ObjectGroup &group, const QString &name, const QString &value)
+{
+    if (name.size() > kMaxLength || ++m_values > kMaxValuesPerItem) {
+        group.isComplete = false;
+        group.isCut = true;
+        return false;
+    }
+    group.values.insert(name, abridged(value));
+    return true;
+}
+
+/// The output was filtered line by line, but a setting joins a value with a key from another line.
+void StateReader::addSetting(const QString &key, const FileSetting &setting)
 {
     const auto isSecret = [this](const QString &text) {
         const auto known = m_isSecret.constFind(text);
         return known != m_isSecret.cend() ? *known : *m_isSecret.insert(text, withoutSecrets(text) != text);
     };
-    ObjectGroup &group = m_node.snapshot.groups[key];
-    const QString line = setting.name + u'=' + setting.value;
-    if (setting.name.size() > kMaxLength || --m_room < 0 || (isSecret(line) && isSecret(setting.name))) {
-        group.isComplete = false;
-        return;
+    ObjectGroup &group = m_node->snapshot.groups[key];
+    const bool hasSecret =
+        isSecret(setting.name) || (setting.value != u"\"\"" && isSecret(setting.name + u'=' + setting.value));
+    if (hasSecret && !setting.value.contains(u"withheld")) {
+        QStringList lines = group.text.split(u'\n');
+        const bool isOnItsLine =
+            !isSecret(setting.name) && lines.value(setting.line - 1).contains(setting.value);
+        if (isOnItsLine) {
+            lines[setting.line - 1].replace(setting.value, u"withheld"_s);
+        }
+        group.text = isOnItsLine ? lines.join(u'\n') : QString();
     }
-    group.values.insert(setting.name, isSecret(line) ? u"withheld"_s : abridged(setting.value));
-    m_node.sources[key].lines.insert(setting.name, setting.line);
+    if (hasSecret && isSecret(setting.name)) {
+        group.isComplete = false;
+    } else if (add(group, setting.name, hasSecret ? u"withheld"_s : setting.value)) {
+        m_node->sources[key].lines.insert(setting.name, setting.line);
+    }
 }
 
-void StateReader::addFacts(const StateItem &item, const QVector<const Fact *> &facts,
-                           const Distribution &distribution)
+void StateReader::addFacts(const QVector<const Fact *> &facts)
 {
+    const StateItem &item = *m_item;
     const QStringList globs =
-        mapped(item.subjects, [&](const QString &each) { return distribution.filled(each); });
+        mapped(item.subjects, [&](const QString &each) { return m_distribution->filled(each); });
     for (const Fact *fact : facts) {
         const QString value = fact->key == item.fact ? displayValue(fact->value) : QString();
-        const bool isOpen = m_node.sources.contains(item.id);
+        const bool isOpen = m_node->sources.contains(item.id);
         if (value.isEmpty() || (globs.isEmpty() ? isOpen : !anyGlobMatches(globs, fact->subject))) {
             continue;
         }
         if (!isOpen) {
             open(item.id, {item.kind, {}, globs.isEmpty() ? QString() : item.name, {}, false}, fact->source);
         }
-        const int line = fact->source.firstLine - m_node.sources.value(item.id).start.firstLine + 1;
-        add(item.id, {globs.isEmpty() ? item.name : fact->subject, value, line});
+        const QString name = globs.isEmpty() ? item.name : fact->subject;
+        addSetting(item.id, {name, value});
+        m_node->sources[item.id].facts.insert(name, fact->source);
     }
 }
 
-/// A new or a deleted file is one change, not one for each of its settings.
-void StateReader::addFiles(const StateItem &item, const Artifact &artifact)
+/// A new, deleted or unreadable file is one change, not one for each of its settings.
+void StateReader::addFile(const Part &file, const QString &owner, const SourceRef &start)
 {
-    open(item.id, {ObjectKind::File, {}, {}, {}, true}, {artifact.node, artifact.probe, {}, 1, 1});
-    for (const TextPart &file : filesOf(artifact)) {
-        if (m_room <= 0 || file.name.size() > kMaxLength || file.text.size() > kMaxFileBytes) {
-            m_node.snapshot.groups[item.id].isComplete = false;
-            continue;
+    ObjectGroup &listing = m_node->snapshot.groups[m_item->id];
+    if ((m_text += file.text.size()) > kMaxTextPerItem || file.text.size() > kMaxFileBytes) {
+        listing.isComplete = false;
+        listing.isCut = true;
+        return;
+    }
+    const std::pair content(file.name, file.text);
+    if (!m_files.contains(content)) {
+        m_files.insert(content, settingsOfText(formatOfFile(file.name, file.text), file.text));
+    }
+    const auto settings = m_files.value(content);
+    const bool isWithheld = file.text.startsWith("[not read: "); // see show() in collect/script/prologue.sh
+    addSetting(m_item->id, {file.name, settings || isWithheld ? kPresent : kInvalid, start.firstLine});
+    if (isWithheld || !m_node->snapshot.groups.value(m_item->id).values.contains(file.name)) {
+        return;
+    }
+    const QString key = groupKey(m_item->id, file.name);
+    ObjectGroup &group =
+        open(key, {ObjectKind::Setting, file.name, owner, {}, settings && settings->isComplete}, start);
+    group.text = QString::fromUtf8(file.text);
+    group.isCut = settings && !settings->isComplete;
+    for (const FileSetting &each : settings ? settings->all : QVector<FileSetting>()) {
+        addSetting(key, each);
+    }
+}
+
+void StateReader::addFiles(const Artifact &artifact)
+{
+    open(m_item->id, {ObjectKind::File, {}, {}, {}, true}, {artifact.node, artifact.probe, {}, 1, 1});
+    for (Part file : filesOf(artifact)) {
+        if (!m_item->unless.isEmpty()) {
+            file.text = withoutMatches(file.text, compiled(m_item->unless));
         }
-        const std::pair content(file.name, file.text);
-        if (!m_files.contains(content)) {
-            m_files.insert(content, settingsOfFile(file.name, file.text));
+        addFile(file, m_item->name.isEmpty() ? file.name.section(u'/', -1).remove(u".yaml"_s) : m_item->name,
+                {artifact.node, artifact.probe, file.name, file.firstLine, file.firstLine});
+    }
+}
+
+/// Copies are references, not state.
+void StateReader::moveToCopies()
+{
+    m_node->snapshot.groups.removeIf([this](const ObjectGroups::iterator &group) {
+        if (group->item != m_item->id) {
+            return false;
         }
-        const auto settings = m_files.value(content);
-        add(item.id, {file.name, settings ? u"present"_s : u"invalid"_s, file.firstLine});
-        if (settings) {
-            const QString key = item.id + u' ' + file.name;
-            const QString owner =
-                item.name.isEmpty() ? file.name.section(u'/', -1).remove(u".yaml"_s) : item.name;
-            open(key, {ObjectKind::Setting, file.name, owner, {}, settings->isComplete},
-                 {artifact.node, artifact.probe, file.name, file.firstLine, file.firstLine});
-            for (const FileSetting &each : settings->all) {
-                add(key, each);
+        for (const auto &[pattern, original] : m_item->copies.asKeyValueRange()) {
+            if (std::string path; group->isComplete
+                && RE2::Extract(group->in.toStdString(), compiled(pattern),
+                                m_distribution->filled(original).toStdString(), &path)) {
+                m_node->copies.append({QString::fromStdString(path), *group});
+            }
+        }
+        return true;
+    });
+}
+
+void StateReader::addObjects(const Artifact &artifact)
+{
+    const StateItem &item = *m_item;
+    const kube::StoredList list = kube::storedList(artifact.output, item.object, kMaxObjectsPerKind);
+    if (!list.isComplete && list.lines.isEmpty()) {
+        return;
+    }
+    open(item.id, {ObjectKind::ApiObject, {}, {}, {}, list.isComplete},
+         {artifact.node, artifact.probe, {}, 1, 1})
+        .isCut = !list.isComplete;
+    for (const auto &[number, line] : list.lines) {
+        const Json object = parseJson(line).value_or(Json());
+        const QString name = nameOfObject(object);
+        const SourceRef source{artifact.node, artifact.probe, {}, number, number};
+        const Json fields = fieldsOfObject(object, item.fields);
+        const QMap<QString, QString> values = valuesOfFields(fields);
+        if (item.kind == ObjectKind::Setting) {
+            addFile({name, values.value(item.fields.first()).toUtf8()}, item.name, source);
+            m_node->sources[groupKey(item.id, name)].lines.clear();
+        } else if (add(m_node->snapshot.groups[item.id], name, kPresent)) {
+            m_node->sources[item.id].lines.insert(name, number);
+            ObjectGroup &group =
+                open(groupKey(item.id, name), {ObjectKind::ApiField, name, name, {}, true}, source);
+            group.text = QString::fromUtf8(compactJson(fields));
+            for (const auto &[field, value] : values.asKeyValueRange()) {
+                add(group, field, value);
             }
         }
     }
 }
 
-void StateReader::addLines(const StateItem &item, const Artifact &artifact)
+void StateReader::forEachValue(const Part &part, const std::function<void(const FileSetting &)> &take)
 {
-    const QVector<TextPart> parts = partsOf(artifact);
-    const TextPart empty; // a probe leaves out the section of a program that is not in use
-    const TextPart *found = findBy(parts, item.section, &TextPart::name);
-    const TextPart *part = found ? found : &empty;
-    open(item.id, {item.kind, {}, item.name, {}, true},
-         {artifact.node, artifact.probe, part->name, part->firstLine, part->firstLine});
+    const StateItem &item = *m_item;
     const RE2 &pattern = compiled(item.pattern);
+    std::string prefix;
     int number = 0;
-    for (const QByteArray &bytes : part->text.split('\n')) {
+    for (const QByteArray &bytes : part.text.split('\n')) {
         const std::string line = bytes.toStdString();
         std::string name;
         std::string value;
+        if (!item.heading.isEmpty()) {
+            RE2::Extract(line, compiled(item.heading.first()), item.heading.last().toStdString(), &prefix);
+        }
         const bool matches = pattern.NumberOfCapturingGroups() > 1
             ? RE2::PartialMatch(line, pattern, &name, &value)
             : RE2::PartialMatch(line, pattern, &name);
         if (++number; matches && (item.unless.isEmpty() || !RE2::PartialMatch(line, compiled(item.unless)))) {
-            add(item.id,
-                {QString::fromStdString(name).simplified(),
-                 value.empty() ? u"present"_s : QString::fromStdString(value), number});
+            take({QString::fromStdString(prefix + name).simplified(),
+                  value.empty() ? QString(kPresent) : QString::fromStdString(value).simplified(), number});
         }
     }
 }
 
-NodeState StateReader::read(const Case &source, const NodeRecord &record, const QVector<const Fact *> &facts,
-                            const KnowledgeBase &knowledge)
+void StateReader::addLines(const Artifact &artifact)
 {
-    m_room = kMaxValuesPerNode;
-    for (const StateItem &item : knowledge.state()) {
-        const Artifact *artifact =
-            item.probe.isEmpty() ? nullptr : source.artifact(record.node.id, item.probe);
-        if (!item.fact.isEmpty()) {
-            addFacts(item, facts, knowledge.distribution(record.distribution));
-        } else if (artifact && artifact->state == ArtifactState::NotApplicable && item.pattern.isEmpty()) {
-            addFiles(item, {}); // its last file is gone
-        } else if (artifact && artifact->answered() && isWhole(*artifact) && artifact->exitCode == 0
-                   && artifact->note != PastedNote) {
-            item.pattern.isEmpty() ? addFiles(item, *artifact) : addLines(item, *artifact);
-        }
+    const StateItem &item = *m_item;
+    const QVector<Part> parts = partsOf(artifact);
+    const Part *found = findBy(parts, item.section, &Part::name);
+    if (!found && !item.isEmptyIfAbsent) {
+        return;
     }
-    return std::exchange(m_node, {});
+    const Part part = found ? *found : Part();
+    ObjectGroup &group = open(item.id, {item.kind, {}, item.name, {}, true},
+                              {artifact.node, artifact.probe, part.name, part.firstLine, part.firstLine});
+    forEachValue(part, [&](const FileSetting &each) {
+        if (add(group, each.name, each.value)) {
+            m_node->sources[item.id].lines.insert(each.name, each.line);
+        }
+    });
+    if (const Part *saved = item.atBoot.isEmpty() ? nullptr : findBy(parts, item.atBoot, &Part::name)) {
+        ObjectGroup &next = m_node->atBoot[item.id] = {item.kind, {}, item.name, {}, false, item.id};
+        forEachValue(*saved, [&](const FileSetting &each) { add(next, each.name, each.value); });
+    }
+}
+
+void StateReader::read(const StateItem &item, const NodeRecord &record, const Artifact *artifact,
+                       const QVector<const Fact *> &facts, NodeState &into)
+{
+    m_item = &item;
+    m_distribution = &m_knowledge.distribution(record.distribution);
+    m_node = &into;
+    m_values = m_text = 0;
+    const bool hasFiles = item.pattern.isEmpty() && item.object.isEmpty();
+    if (!item.fact.isEmpty()) {
+        addFacts(facts);
+    } else if (artifact && !item.object.isEmpty()) {
+        addObjects(*artifact); // each list says whether it is complete
+    } else if (artifact && artifact->state == ArtifactState::NotApplicable && hasFiles
+               && !item.isClusterWide) {
+        addFiles({}); // its last file is gone
+    } else if (artifact && isReliable(*artifact)) {
+        hasFiles ? addFiles(*artifact) : addLines(*artifact);
+    }
+    if (!item.copies.isEmpty()) {
+        moveToCopies();
+    }
 }
 
 } // namespace
 
 SourceRef GroupSource::of(const QString &name) const
 {
-    if (!lines.contains(name)) {
-        return {};
+    if (facts.contains(name) || !lines.contains(name)) {
+        return facts.value(name);
     }
     SourceRef source = start;
     source.firstLine = source.lastLine = start.firstLine + lines.value(name) - 1;
     return source;
 }
 
-QVector<NodeState> readNodeStates(const Case &source, const Diagnosis &diagnosis,
-                                  const KnowledgeBase &knowledge)
+QString groupKey(const QString &item, const QString &file)
+{
+    return item + u' ' + file;
+}
+
+ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, const KnowledgeBase &knowledge)
 {
     const QStringList keys = mapped(knowledge.state(), &StateItem::fact);
     const QSet<QString> wanted(keys.cbegin(), keys.cend());
-    QHash<QString, QVector<const Fact *>> facts;
-    for (const Fact &fact : diagnosis.facts) {
+    QHash<QString, QVector<const Fact *>> factsByNode;
+    for (const Fact &fact : facts) {
         if (wanted.contains(fact.key)) {
-            facts[fact.source.node].append(&fact);
+            factsByNode[fact.source.node].append(&fact);
         }
     }
-    QHash<QString, Case> outputs; // Case::artifact() searches all of them
+    QHash<std::pair<QString, QString>, const Artifact *> outputs; // Case::artifact() searches all of them
     for (const Artifact &artifact : source.artifacts) {
-        outputs[artifact.node].artifacts.append(artifact);
+        outputs.insert({artifact.node, artifact.probe}, &artifact);
     }
-    StateReader reader;
-    return mapped(source.nodes, [&](const NodeRecord &record) {
-        return reader.read(outputs.value(record.node.id), record, facts.value(record.node.id), knowledge);
-    });
+    StateReader reader(knowledge);
+    ClusterState state;
+    for (const NodeRecord &record : source.nodes) {
+        const Node &node = record.node;
+        NodeState &own = state.nodes.emplace_back();
+        own.snapshot = {node.id,
+                        node.name.isEmpty() ? node.endpoint.host : node.name,
+                        Health::Unknown,
+                        {},
+                        record.connection.hostKeySha256};
+        own.role = node.role;
+        for (const StateItem &item : knowledge.state()) {
+            const bool isRead = item.copies.isEmpty() ? state.objects.sources.contains(item.id)
+                                                      : !state.objects.copies.isEmpty();
+            if (!item.isClusterWide || !isRead) {
+                reader.read(item, record, outputs.value({node.id, item.probe}), factsByNode.value(node.id),
+                            item.isClusterWide ? state.objects : own);
+            }
+        }
+    }
+    return state;
 }
 
 } // namespace gordian

@@ -3,11 +3,10 @@
 
 #pragma once
 
-// Reads the state of each node from the outputs of a case: what the packs declare under `state`. It runs no
+// Reads the state of a cluster from the outputs of a case: what the packs declare under `state`. It runs no
 // probe of its own, so a case from an older version can be compared too. Pure; any thread.
 
 #include "core/case.h"
-#include "core/clustersnapshot.h"
 #include "core/diagnosis.h"
 
 namespace gordian {
@@ -18,19 +17,35 @@ class KnowledgeBase;
 struct GroupSource {
     SourceRef start; ///< of the file, or of the output
     QHash<QString, int> lines; ///< by name; 1 is the line of `start`
+    QHash<QString, SourceRef> facts = {}; ///< by name, in place of `lines`
 
     SourceRef of(const QString &name) const;
 };
 
-struct NodeState {
-    NodeSnapshot snapshot;
-    NodeRole role = NodeRole::Unknown;
-    QHash<QString, GroupSource> sources; ///< by the keys of NodeSnapshot::groups
+/// An earlier version of a file that the cluster has kept.
+struct FileCopy {
+    QString original; ///< its path
+    ObjectGroup settings; ///< `in` is where the copy is
 };
 
-/// In the order of the case, with only the groups and their sources filled in. An output that is not whole
-/// is left out, since its last value may be cut off. A value that looks like a secret reads "withheld".
-QVector<NodeState> readNodeStates(const Case &source, const Diagnosis &diagnosis,
-                                  const KnowledgeBase &knowledge);
+struct NodeState {
+    NodeSnapshot snapshot; ///< without health and messages
+    NodeRole role = NodeRole::Unknown; ///< as the inventory says
+    QHash<QString, GroupSource> sources; ///< by the keys of NodeSnapshot::groups
+    QVector<FileCopy> copies;
+    ObjectGroups atBoot; ///< what the next boot loads, where the packs know it
+};
+
+struct ClusterState {
+    QVector<NodeState> nodes; ///< in the order of the case
+    NodeState objects; ///< what belongs to no node; it has no ID and no name
+};
+
+/// An output that is not whole is left out, since its last value may be cut off. A value that looks like a
+/// secret reads "withheld".
+ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, const KnowledgeBase &knowledge);
+
+/// The key in ObjectGroups of the settings of one file or API object.
+QString groupKey(const QString &item, const QString &file);
 
 } // namespace gordian

@@ -5,6 +5,7 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/resources/icons/gordian.svg)
     install(FILES ${CMAKE_SOURCE_DIR}/resources/icons/gordian.svg
             DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps RENAME io.github.gordian.Gordian.svg)
 endif()
+install(FILES gordian-check.service gordian-check.timer DESTINATION lib/systemd/user)
 install(DIRECTORY ../ansible DESTINATION ${CMAKE_INSTALL_DATADIR}/gordian)
 
 set(CPACK_GENERATOR DEB)

@@ -7,3 +7,5 @@ state:
     subjects: ['{path.pki}/*']
     perNode: ['*']
     upgradeChanges: ['*server.crt', '*client.crt', '*peer.crt']
+    readBy: {certificates: ['*/ca.crt', '*-ca.crt']}
+    keep: ['*']

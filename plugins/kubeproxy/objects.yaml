@@ -37,10 +37,13 @@ fixes:
         format: lines
         changes: [{replace: '^{object.name}: [^\[{].*', with: '{object.name}: {option.value}'}]
       - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-proxy}}
-    verify:
-      says: all kube-proxy pods are ready, and do not restart
-      command: |
-        {use:kubectl} -n kube-system wait pod -l k8s-app=kube-proxy --for=condition=Ready --timeout=3s &&
-          ! {use:kubectl} -n kube-system get pod -l k8s-app=kube-proxy -o 'jsonpath={$..restartCount}' | grep -q '[1-9]'
-      stable: 10
-      within: 90
+    verify: kube-proxy-is-ready
+
+verifications:
+  kube-proxy-is-ready:
+    says: all kube-proxy pods are ready, and do not restart
+    command: |
+      {use:kubectl} -n kube-system wait pod -l k8s-app=kube-proxy --for=condition=Ready --timeout=3s &&
+        ! {use:kubectl} -n kube-system get pod -l k8s-app=kube-proxy -o 'jsonpath={$..restartCount}' | grep -q '[1-9]'
+    stable: 10
+    within: 90

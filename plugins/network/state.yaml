@@ -1,5 +1,5 @@
 state:
-  name-files: {kind: file, probe: network.names, perNode: ['*.*.*.*', '*:*']}
+  name-files: {kind: file, probe: network.names, perNode: ['*.*.*.*', '*:*'], readBy: {network: ['*']}}
   addresses:
     kind: link
     name: address
@@ -8,6 +8,8 @@ state:
     pattern: '^\d+: (\S+ +inet6? \S+)'
     unless: 'scope link|temporary|kube-ipvs'
     perNode: ['*']
+    readBy: {network: ['removed *']}
+    effects: &bridge ['*cni0*']
   mtu:
     kind: link
     name: mtu
@@ -16,6 +18,8 @@ state:
     pattern: '^\d+: ([^:@]+).* mtu (\d+)'
     unless: '^\d+: (?:veth|cali|lxc|eni|azv|gke)'
     perNode: ['*']
+    readBy: {network: ['changed *']}
+    effects: ['added *', 'removed *']
   routes:
     kind: route
     name: route
@@ -24,8 +28,10 @@ state:
     pattern: '^\s*((?:[a-z]+ )?(?:nexthop|default|[\d.:a-f/]+)(?: via \S+)?(?: dev \S+)?)(?: (.*?))?(?: expires.*| linkdown)? *$'
     unless: ' dev (?:veth|cali|lxc|eni|azv|gke)|proto (?:bird|80)'
     perNode: ['*']
-  routing-rules: {kind: rule, name: ip rule, probe: network.paths, section: rules, pattern: '^rule (.+)', perNode: ['*']}
-  firewalls: {kind: unit, probe: firewall.services, section: units, pattern: '^firewall-unit (\S+) (\S+)'}
+    readBy: {network: ['*']}
+    effects: *bridge
+  routing-rules: {kind: rule, name: ip rule, probe: network.paths, section: rules, pattern: '^rule (.+)', perNode: ['*'], readBy: {network: ['*']}}
+  firewalls: {kind: unit, probe: firewall.services, section: units, pattern: '^firewall-unit (\S+) (\S+)', emptyIfAbsent: true, readBy: {firewall: ['*=active']}}
   # Without the chains that a program keeps up to date.
   iptables-rules:
     kind: rule
@@ -34,7 +40,11 @@ state:
     section: iptables-save
     pattern: &rule '^(?:\[\d+:\d+\] )?(-A .+|:\S+ DROP)'
     unless: &generated 'KUBE-|CNI-|cali[-:]|CILIUM|FLANNEL-|f2b-|-A DOCKER '
+    heading: &table ['^\*(\w+)', '-t \1 ']
     perNode: ['*']
+    # What lets more through cannot break a path.
+    readBy: &restricting
+      firewall: ['added *DROP*', 'added *REJECT*', 'added *NAT *', 'added *REDIRECT*', 'added *NOTRACK*', 'added *--notrack*', 'removed *ACCEPT*', 'removed *MASQUERADE*', 'removed *NAT *']
   ip6tables-rules:
     kind: rule
     name: ip6tables
@@ -42,12 +52,17 @@ state:
     section: ip6tables-save
     pattern: *rule
     unless: *generated
+    heading: *table
     perNode: ['*']
+    readBy: *restricting
   iptables-legacy-rules:
     kind: rule
     name: iptables-legacy
     probe: firewall.rules
     section: iptables-legacy-save
+    emptyIfAbsent: true
     pattern: *rule
     unless: *generated
+    heading: *table
     perNode: ['*']
+    readBy: *restricting

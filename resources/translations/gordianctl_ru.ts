@@ -380,7 +380,7 @@
         <translation>Загрузить дополнительные пакеты знаний (можно повторять)</translation>
     </message>
     <message>
-        <source>Approve a knowledge pack's commands; gordianctl packs prints the hash</source>
+        <source>Approve a knowledge pack&apos;s commands; gordianctl packs prints the hash</source>
         <translation>Разрешить команды пакета знаний; хеш выводит gordianctl packs</translation>
     </message>
     <message>
@@ -756,7 +756,7 @@
         <translation>Компонент исправен, но часть симптомов сохраняется. Повторная проверка займёт до %1 с.</translation>
     </message>
     <message>
-        <source>No fixes to take over on %1: none are missing from this computer's fix history.</source>
+        <source>No fixes to take over on %1: none are missing from this computer&apos;s fix history.</source>
         <translation>На %1 не найдено исправлений, о которых нет записи на этом компьютере.</translation>
     </message>
     <message>
@@ -870,10 +870,6 @@ Run it? (yes/no)</source>
         <translation>укажите один кластер; см. gordianctl clusters list</translation>
     </message>
     <message>
-        <source>clusters takes list, add, remove or history</source>
-        <translation>укажите подкоманду clusters: list, add, remove или history</translation>
-    </message>
-    <message>
         <source>%1: not checked yet</source>
         <translation>%1: ещё не проверялся</translation>
     </message>
@@ -910,7 +906,7 @@ Run it? (yes/no)</source>
         <translation>Показать сохранённые кластеры и их состояние, начиная с проблемных</translation>
     </message>
     <message>
-        <source>Save a cluster's nodes and SSH settings, without connecting</source>
+        <source>Save a cluster&apos;s nodes and SSH settings, without connecting</source>
         <translation>Сохранить узлы кластера и параметры SSH, не подключаясь</translation>
     </message>
     <message>
@@ -1064,6 +1060,102 @@ Run it? (yes/no)</source>
     <message>
         <source>specify either nodes, or at most one object such as pod/NAME; --context, --kubeconfig and --namespace do not apply to nodes</source>
         <translation>укажите либо узлы, либо не более одного объекта, например pod/NAME; --context, --kubeconfig и --namespace к узлам не относятся</translation>
+    </message>
+    <message>
+        <source>%1 must contain one HTTP or HTTPS URL</source>
+        <translation>Файл %1 должен содержать один URL с HTTP или HTTPS</translation>
+    </message>
+    <message>
+        <source>New: %1  [%2]</source>
+        <translation>Новое: %1  [%2]</translation>
+    </message>
+    <message>
+        <source>A scheduled check was missed. Interval: %1</source>
+        <translation>Проверка по расписанию пропущена. Интервал: %1</translation>
+    </message>
+    <message>
+        <source>Interval of scheduled checks: %1</source>
+        <translation>Интервал проверок по расписанию: %1</translation>
+    </message>
+    <message>
+        <source>Silenced until %1: %2 (%3)</source>
+        <translation>Без уведомлений до %1: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>Checks run while Gordian is open, or when a timer runs gordianctl clusters check.</source>
+        <translation>Проверки выполняются, пока открыт Gordian, или когда таймер запускает gordianctl clusters check.</translation>
+    </message>
+    <message>
+        <source>An outage is reported even if it is silenced.</source>
+        <translation>Об отказе сообщается, даже если уведомления отключены.</translation>
+    </message>
+    <message>
+        <source>Checking whether the revert helps. If it does not, it is rolled back.</source>
+        <translation>Проверяем, помог ли возврат. Если нет, он будет отменён.</translation>
+    </message>
+    <message>
+        <source>None of the targeted symptoms has cleared. Rolling back.</source>
+        <translation>Ни один из симптомов не исчез. Выполняется откат.</translation>
+    </message>
+    <message>
+        <source>The revert did not help and was rolled back. That change is ruled out.</source>
+        <translation>Возврат не помог и отменён. Это изменение исключено из причин.</translation>
+    </message>
+    <message>
+        <source>--baseline requires nodes or --cluster</source>
+        <translation>для --baseline нужны узлы или --cluster</translation>
+    </message>
+    <message>
+        <source>specify one cluster, and --every</source>
+        <translation>укажите один кластер и --every</translation>
+    </message>
+    <message>
+        <source>specify a cluster, the ID of a finding, --for and --reason</source>
+        <translation>укажите кластер, идентификатор проблемы, --for и --reason</translation>
+    </message>
+    <message>
+        <source>clusters takes list, add, history, schedule, check, silence or remove</source>
+        <translation>после clusters укажите list, add, history, schedule, check, silence или remove</translation>
+    </message>
+    <message>
+        <source>Set how often a cluster is checked</source>
+        <translation>Задать, как часто проверять кластер</translation>
+    </message>
+    <message>
+        <source>Check these clusters, or those that are due, and report new findings</source>
+        <translation>Проверить эти кластеры или те, которым пора, и сообщить о новых проблемах</translation>
+    </message>
+    <message>
+        <source>Stop reporting a warning for some time</source>
+        <translation>На время отключить уведомления о предупреждении</translation>
+    </message>
+    <message>
+        <source>expected off, or a time from %1m to 366d such as 6h; got &quot;%2&quot;</source>
+        <translation>нужно off или время от %1m до 366d, например 6h; указано «%2»</translation>
+    </message>
+    <message>
+        <source>Time between checks, such as 30m, 6h or 1d; or off</source>
+        <translation>Время между проверками, например 30m, 6h или 1d; либо off</translation>
+    </message>
+    <message>
+        <source>How long the silence lasts; off ends it</source>
+        <translation>На какое время отключить уведомления; off включает их</translation>
+    </message>
+    <message>
+        <source>Why it is silenced</source>
+        <translation>Почему уведомления отключены</translation>
+    </message>
+    <message>
+        <source>Post new findings to the URL in this file</source>
+        <translation>Отправлять новые проблемы на URL из этого файла</translation>
+    </message>
+    <message>
+        <source>Write metrics for the Prometheus node exporter</source>
+        <translation>Записать метрики для Prometheus node exporter</translation>
+    </message>
+    <message>
+        <source>Compare with this saved case instead of the last healthy check</source>
+        <translation>Сравнить с этим файлом диагностики, а не с последней успешной проверкой</translation>
     </message>
 </context>
 </TS>

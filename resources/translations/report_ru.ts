@@ -2936,5 +2936,213 @@
         <source>Could not read all of: %1</source>
         <translation>Не удалось прочитать полностью: %1</translation>
     </message>
+    <message>
+        <source>%1: %2 more</source>
+        <translation>%1: ещё %2</translation>
+    </message>
+    <message>
+        <source>%2 is damaged or belongs to another cluster, and is ignored. The next healthy check becomes the baseline.</source>
+        <translation>Файл %2 повреждён или относится к другому кластеру и не учитывается. Эталоном станет следующая успешная проверка.</translation>
+    </message>
+    <message>
+        <source>The webhook was not delivered (%2). The next check sends the findings again.</source>
+        <translation>Вебхук не доставлен (%2). Следующая проверка отправит сведения снова.</translation>
+    </message>
+    <message>
+        <source>Related to the failure</source>
+        <translation>Связаны с отказом</translation>
+    </message>
+    <message>
+        <source>Not in effect yet</source>
+        <translation>Ещё не вступили в силу</translation>
+    </message>
+    <message>
+        <source>No link to a failure found</source>
+        <translation>Связь с отказом не найдена</translation>
+    </message>
+    <message>
+        <source>Reverting did not help</source>
+        <translation>Возврат не помог</translation>
+    </message>
+    <message>
+        <source>Marked as expected</source>
+        <translation>Отмечены как задуманные</translation>
+    </message>
+    <message>
+        <source>Effects of failures</source>
+        <translation>Последствия отказов</translation>
+    </message>
+    <message>
+        <source>Routine churn</source>
+        <translation>Обычные изменения</translation>
+    </message>
+    <message>
+        <source>A revert is offered only for the change that most likely explains a failure.</source>
+        <translation>Возврат предлагается только для изменения, которое вероятнее всего объясняет отказ.</translation>
+    </message>
+    <message>
+        <source>Gordian never reverts data, credentials or versions: the cluster may already depend on the new value.</source>
+        <translation>Gordian не возвращает данные, учётные данные и версии: кластер уже может зависеть от нового значения.</translation>
+    </message>
+    <message>
+        <source>This is reverted only if it is suspected by itself, and only to the state that this node had in an earlier check.</source>
+        <translation>Это можно вернуть, только если подозревается именно оно, и только к состоянию того же узла при более ранней проверке.</translation>
+    </message>
+    <message>
+        <source>The earlier content was not kept, has secrets, or cannot be restored by itself.</source>
+        <translation>Прежнее содержимое не сохранилось, содержит секреты или не восстанавливается отдельно.</translation>
+    </message>
+    <message>
+        <source>Gordian has no automated revert for this change.</source>
+        <translation>Для этого изменения нет автоматического возврата.</translation>
+    </message>
+    <message>
+        <source>%1, which fails or is needed by what fails</source>
+        <translation>%1: не работает сам или нужен тому, что не работает</translation>
+    </message>
+    <message>
+        <source>%1, at its next start</source>
+        <translation>%1, при следующем запуске</translation>
+    </message>
+    <message>
+        <source>Read by</source>
+        <translation>Кто читает</translation>
+    </message>
+    <message>
+        <source>Named by</source>
+        <translation>Упомянуто в ошибке</translation>
+    </message>
+    <message>
+        <source>Compared with</source>
+        <translation>С чем сравнено</translation>
+    </message>
+    <message>
+        <source>Unchanged on</source>
+        <translation>Не изменилось на</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2</source>
+        <translation>Между %1 и %2</translation>
+    </message>
+    <message>
+        <source>Baseline check</source>
+        <translation>Эталонная проверка</translation>
+    </message>
+    <message>
+        <source>File last modified</source>
+        <translation>Файл изменён</translation>
+    </message>
+    <message>
+        <source>Its reader last started</source>
+        <translation>Компонент запущен</translation>
+    </message>
+    <message>
+        <source>This check</source>
+        <translation>Эта проверка</translation>
+    </message>
+    <message>
+        <source>No differences from peers or earlier copies</source>
+        <translation>Отличий от других узлов и прежних копий нет</translation>
+    </message>
+    <message>
+        <source>Differences from peers and earlier copies: %1</source>
+        <translation>Отличий от других узлов и прежних копий: %1</translation>
+    </message>
+    <message>
+        <source>No changes are known to wait for a restart</source>
+        <translation>Изменения, ждущие перезапуска, не найдены</translation>
+    </message>
+    <message>
+        <source>Changes that wait for a restart: %1</source>
+        <translation>Изменений, ждущих перезапуска: %1</translation>
+    </message>
+    <message>
+        <source>The baseline has none of these machines, and was ignored</source>
+        <translation>В эталоне нет ни одной из этих машин, он не учитывается</translation>
+    </message>
+    <message>
+        <source>No earlier check to compare with</source>
+        <translation>Нет более ранней проверки для сравнения</translation>
+    </message>
+    <message>
+        <source>No changes since %1</source>
+        <translation>Без изменений с %1</translation>
+    </message>
+    <message>
+        <source>Changes since the last healthy check: %1</source>
+        <translation>Изменений после последней успешной проверки: %1</translation>
+    </message>
+    <message>
+        <source>Changes since the chosen check: %1</source>
+        <translation>Изменений после выбранной проверки: %1</translation>
+    </message>
+    <message>
+        <source>Nodes are compared with healthy nodes of the same role, and files with the copies that the cluster has kept.</source>
+        <translation>Узлы сравниваются с исправными узлами той же роли, а файлы — с копиями, которые сохранил кластер.</translation>
+    </message>
+    <message>
+        <source>Saved sysctls, and files edited since the baseline that their reader has not loaded. The reboot preflight check tests more.</source>
+        <translation>Сохранённые sysctl и изменённые файлы, которые компонент ещё не прочитал. Проверка перед перезагрузкой охватывает больше.</translation>
+    </message>
+    <message>
+        <source>Save the cluster and check it while it is healthy. Later diagnoses are then compared with that check.</source>
+        <translation>Сохраните кластер и проверьте его, пока он исправен. Следующие диагностики будут сравниваться с этой проверкой.</translation>
+    </message>
+    <message>
+        <source>Values compared with %1: %2.</source>
+        <translation>Значений, сравнённых с %1: %2.</translation>
+    </message>
+    <message>
+        <source>The first one likely explains a failure.</source>
+        <translation>Первое, вероятно, объясняет отказ.</translation>
+    </message>
+    <message>
+        <source>API objects</source>
+        <translation>Объекты API</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Файлы</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Пакеты</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Сеть</translation>
+    </message>
+    <message>
+        <source>Units and kernel</source>
+        <translation>Юниты и ядро</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>удалено</translation>
+    </message>
+    <message>
+        <source>added</source>
+        <translation>добавлено</translation>
+    </message>
+    <message>
+        <source>%1 further changes</source>
+        <translation>остальные изменения (%1)</translation>
+    </message>
+    <message>
+        <source>Not compared: %1</source>
+        <translation>Не сравнивалось: %1</translation>
+    </message>
+    <message>
+        <source>Some nodes or checks returned no data</source>
+        <translation>По некоторым узлам или проверкам нет данных</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Изменено</translation>
+    </message>
+    <message>
+        <source>Differs from %1</source>
+        <translation>Отличается от %1</translation>
+    </message>
 </context>
 </TS>

@@ -44,14 +44,14 @@ const DependencyMap &appDependencies()
         {QStringLiteral("kube"), moduleSet("core guard")},
         {QStringLiteral("netfilter"), moduleSet("")},
         {QStringLiteral("network"), moduleSet("core netfilter")},
-        {QStringLiteral("diagnose"), moduleSet("core sdk knowledge kube match network")},
-        {QStringLiteral("state"), moduleSet("core guard knowledge")},
+        {QStringLiteral("diagnose"), moduleSet("core sdk knowledge kube match network state")},
+        {QStringLiteral("state"), moduleSet("core sdk guard knowledge kube")},
         {QStringLiteral("overview"), moduleSet("core knowledge state")},
-        {QStringLiteral("fix"), moduleSet("core guard transport collect casefile")},
+        {QStringLiteral("fix"), moduleSet("core guard transport collect casefile state")},
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard kube")},
         {QStringLiteral("drawing"), moduleSet("core")},
-        {QStringLiteral("report"), moduleSet("core knowledge kube drawing casefile network overview")},
+        {QStringLiteral("report"), moduleSet("core knowledge kube drawing casefile network overview state")},
         {QStringLiteral("anonymize"), moduleSet("core report")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
         {QStringLiteral("demo"), moduleSet("core transport casefile")},
@@ -73,7 +73,7 @@ QSet<QString> screensOf(const QString &screen)
 {
     return screen == QLatin1String("shell")
         ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline overview "
-                    "network assistant workloads")
+                    "network assistant workloads changes")
         : screen == QLatin1String("overview") ? moduleSet("shared graph")
         : screen == QLatin1String("logs")     ? moduleSet("shared evidence")
         : screen == QLatin1String("findings") ? moduleSet("shared graph evidence")

@@ -12,7 +12,7 @@ gordian_add_test(knowledge tst_cycles LINK gordian_test_fixtures gordian_diagnos
 gordian_add_test(knowledge tst_matching
     SOURCES tst_matching.cpp ../support/builtinlogs.cpp
     LINK gordian_test_fixtures gordian_diagnose PkgConfig::RE2)
-gordian_add_test(knowledge tst_fixes LINK gordian_test_fixtures gordian_diagnose gordian_fix gordian_pluginhost gordian_plugins
+gordian_add_test(knowledge tst_fixes LINK gordian_test_fixtures gordian_report gordian_diagnose gordian_fix gordian_pluginhost gordian_plugins
     COST 900)
 gordian_add_test(knowledge tst_otherdistributions LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins
     COST 900)
@@ -31,3 +31,4 @@ gordian_add_test(knowledge tst_preflight LINK gordian_test_fixtures gordian_cli 
 gordian_add_test(knowledge tst_recoveries LINK gordian_test_fixtures gordian_diagnose gordian_fix gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_quotations LINK gordian_test_fixtures gordian_assistant gordian_cli gordian_plugins
     COST 900)
+gordian_add_test(knowledge tst_changecauses LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)

@@ -11,7 +11,9 @@
 #include "fix/answers.h"
 #include "fix/edit/textedit.h"
 #include "match/matcher.h"
+#include "overview/overview.h"
 #include "pluginhost/pluginhost.h"
+#include "report/report.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 
@@ -99,6 +101,28 @@ void verifyFilledIn(const Fix &open)
     }
 }
 
+/// The cluster before and after the change that `cause` is about, from tests/data/reverts.tsv.
+std::pair<Case, Case> casesAround(const QString &cause, bool isFile)
+{
+    QFile table(inSources("tests/data/reverts.tsv"));
+    const QString rows = QString::fromUtf8(table.open(QIODevice::ReadOnly) ? table.readAll() : QByteArray());
+    const QStringList row =
+        rows.section(u'\n' + cause.section(u'.', 1) + u'\t', 1).section(u'\n', 0, 0).split(u'\t');
+    const auto with = [&](const QString &value) {
+        static const QRegularExpression directive(QStringLiteral("(?m)^(?=base |probe |section |objects)"));
+        const QString lines = isFile && value.isEmpty() ? row.first().section(u'|', 0, -2) : row.first();
+        const QString text =
+            QString(QLatin1String("base control-plane|") + lines + u'|' + value + u'|').replace(u'|', u'\n');
+        const QTemporaryDir directory;
+        const QString path = directory.filePath(QStringLiteral("a.case"));
+        std::ignore = writeFile(path, QString(text).replace(directive, QStringLiteral("=== ")).toUtf8(),
+                                OverwritePolicy::Anything);
+        return readCaseFixture(path).value();
+    };
+    return {with(cause.startsWith(u"added") ? QString() : row.value(1)),
+            with(cause.startsWith(u"removed") ? QString() : row.value(cause.startsWith(u"added") ? 1 : 2))};
+}
+
 } // namespace
 
 class TestFixes : public QObject {
@@ -126,8 +150,10 @@ private slots:
 private:
     static Fix fixForObject(const QByteArray &object);
     void offersOf(const QString &cause, const QString &form, const QString &fix, QVector<Fix> *offers) const;
+    void revertsOf(const QString &cause, const QString &fix, QVector<Fix> *offers) const;
 
     PluginHost m_plugins;
+    mutable std::map<QString, PluginHost> m_failingReaders; ///< by the text of their pack
     std::unique_ptr<DiagnosisEngine> m_diagnostician;
 };
 
@@ -171,6 +197,34 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
     }
 }
 
+/// A pack makes the readers of the changed item fail.
+void TestFixes::revertsOf(const QString &cause, const QString &fix, QVector<Fix> *offers) const
+{
+    const StateItem &item = *findBy(m_plugins.knowledge().state(), cause.section(u'.', 1), &StateItem::id);
+    QString checks = QStringLiteral("checks:\n");
+    for (const QString &reader : item.readBy.keys()) {
+        checks +=
+            QStringLiteral("  site.%1: {component: %1, title: A, state: true, otherwise: {healthy: C},\n"
+                           "    outcomes: [{if: host.kernel exists, failed: B}]}\n")
+                .arg(reader);
+    }
+    PluginHost &plugins = m_failingReaders[checks];
+    if (plugins.knowledge().checks().isEmpty()) {
+        const QTemporaryDir directory;
+        QVERIFY(writeFile(directory.filePath(QStringLiteral("site.yaml")), checks.toUtf8(),
+                          OverwritePolicy::Anything));
+        QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
+    }
+    auto [before, after] = casesAround(cause, item.kind == ObjectKind::File);
+    after.baseline.snapshot = snapshotOf(before, m_diagnostician->diagnose(before), m_plugins.knowledge());
+    after.baseline.snapshot.failures.clear();
+    for (const CauseVerdict &verdict :
+         DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(after).causes) {
+        std::ranges::copy_if(verdict.fixes, std::back_inserter(*offers),
+                             [&](const Fix &each) { return each.id == fix; });
+    }
+}
+
 void TestFixes::isOffered()
 {
     QFETCH(const int, index);
@@ -178,7 +232,11 @@ void TestFixes::isOffered()
     QVector<Fix> offers;
     for (const QString &cause : rule.causes) {
         const qsizetype before = offers.size();
-        offersOf(cause, QStringLiteral("sick*.case"), rule.fix.id, &offers);
+        if (cause.contains(u'.') && !cause.startsWith(u"derived.")) {
+            revertsOf(cause, rule.fix.id, &offers);
+        } else {
+            offersOf(cause, QStringLiteral("sick*.case"), rule.fix.id, &offers);
+        }
         QVERIFY2(offers.size() > before, qPrintable(cause + QStringLiteral(": in none of its fixtures")));
     }
     for (const Fix &open : std::as_const(offers)) {

@@ -10,10 +10,10 @@
 #include "kube/risks.h"
 #include "overview/overview.h"
 #include "pluginhost/pluginhost.h"
+#include "report/changes/comparison.h"
 #include "report/formats/brief.h"
 #include "report/formats/calendar.h"
 #include "report/summary/clustercheck.h"
-#include "report/summary/comparison.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 

@@ -61,7 +61,7 @@ ClusterCell ClusterRows::changes(const ClusterCheck &check, const Phrases &phras
 ClusterCell ClusterRows::certificate(const SavedCluster &cluster, const QDateTime &now)
 {
     constexpr int kWarningDays = 30;
-    const ClusterSnapshot &known = cluster.baseline;
+    const ClusterSnapshot &known = cluster.lastKnown;
     if (!known.certificateExpiry.isValid()) {
         return {tr("Unknown")};
     }
@@ -78,7 +78,7 @@ ClusterCell ClusterRows::certificate(const SavedCluster &cluster, const QDateTim
 ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now)
 {
     const ClusterCheck check = cluster.history.value(0);
-    const QString &version = cluster.baseline.kubernetesVersion;
+    const QString &version = cluster.lastKnown.kubernetesVersion;
     const QString action = check.needsLogin          ? tr("Log in")
         : check.health == Health::Healthy            ? tr("Open")
         : check.hasData || cluster.history.isEmpty() ? tr("Diagnose")
@@ -86,7 +86,7 @@ ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrase
     return {cluster.id,
             {{cluster.name, cluster.nodes.first().endpoint.host},
              status(cluster, phrases, now),
-             {version.isEmpty() ? QStringLiteral("—") : version, cluster.baseline.distribution},
+             {version.isEmpty() ? QStringLiteral("—") : version, cluster.lastKnown.distribution},
              nodes(cluster, phrases),
              changes(check, phrases),
              certificate(cluster, now),

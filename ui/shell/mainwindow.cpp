@@ -523,7 +523,7 @@ void MainWindow::connectNodeLists()
     connect(m_views, &DiagnosisViews::failed, this, [this](const Error &error) {
         m_messages->showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
     });
-    const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().baseline()); };
+    const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().previousState()); };
     connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
     updateBaseline();
     connect(m_views, &DiagnosisViews::pageRequested, this, &MainWindow::goTo);

@@ -4,6 +4,7 @@
 
 #include "cli/clitext.h"
 #include "cli/targetnodes.h"
+#include "session/clusters/schedule.h"
 #include "transport/config/sshline.h"
 
 namespace gordian {
@@ -30,6 +31,56 @@ QVector<TextLine> clusterCheckLines(const QString &title, const ClusterCheck &ch
     return lines;
 }
 
+QVector<TextLine> scheduleLines(const SavedCluster &cluster, const Phrases &phrases)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QString interval = phrases.duration(cluster.schedule.minutes * 60'000LL);
+    QVector<TextLine> lines;
+    if (isCheckMissed(cluster, now)) {
+        lines.append(
+            {Tone::Degraded, 2, CliText::tr("A scheduled check was missed. Interval: %1").arg(interval)});
+    } else if (cluster.schedule.minutes > 0) {
+        lines.append({Tone::Plain, 2, CliText::tr("Interval of scheduled checks: %1").arg(interval)});
+    }
+    for (const Silence &each : cluster.schedule.silences) {
+        if (now < each.until) {
+            lines.append({Tone::Plain, 2,
+                          CliText::tr("Silenced until %1: %2 (%3)")
+                              .arg(phrases.timePoint(each.until), each.finding, each.reason)});
+        }
+    }
+    return lines;
+}
+
+Result<void> changeSchedule(ClusterStore &store, const Arguments &arguments, Terminal &terminal,
+                            const Phrases &phrases)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const auto change = [&](SavedCluster &cluster) {
+        CheckSchedule &schedule = cluster.schedule;
+        if (arguments.command == Command::ClustersSchedule) {
+            schedule.minutes = *arguments.minutes;
+            schedule.since = now;
+            return;
+        }
+        schedule.silences.removeIf(
+            [&](const Silence &each) { return each.finding == arguments.targets.last(); });
+        schedule.silences.append(
+            {arguments.targets.last(), arguments.reason, now.addSecs(*arguments.minutes * 60LL)});
+    };
+    return store.find(arguments.targets.first())
+        .and_then([&](const SavedCluster &cluster) { return store.update(cluster.id, change); })
+        .map([&](const SavedCluster &cluster) {
+            terminal.print(scheduleLines(cluster, phrases));
+            if (arguments.minutes > 0) {
+                terminal.say(arguments.command == Command::ClustersSchedule
+                                 ? CliText::tr("Checks run while Gordian is open, or when a timer runs "
+                                               "gordianctl clusters check.")
+                                 : CliText::tr("An outage is reported even if it is silenced."));
+            }
+        });
+}
+
 QVector<TextLine> savedClusterLines(const SavedCluster &cluster, const Phrases &phrases)
 {
     QVector<TextLine> lines{{Tone::Heading, 0, CliText::tr("%1: not checked yet").arg(cluster.name)}};
@@ -39,7 +90,7 @@ QVector<TextLine> savedClusterLines(const SavedCluster &cluster, const Phrases &
             {Tone::Plain, 2,
              CliText::tr("Last check: %1").arg(phrases.timePoint(cluster.history.first().snapshot.time))});
     }
-    const ClusterSnapshot &known = cluster.baseline;
+    const ClusterSnapshot &known = cluster.lastKnown;
     if (!known.kubernetesVersion.isEmpty()) {
         lines.append({Tone::Plain, 2,
                       QStringLiteral("Kubernetes %1 %2").arg(known.kubernetesVersion, known.distribution)});
@@ -49,6 +100,7 @@ QVector<TextLine> savedClusterLines(const SavedCluster &cluster, const Phrases &
                       CliText::tr("Next certificate expiry: %1 (%2)")
                           .arg(phrases.timePoint(known.certificateExpiry), known.certificateName)});
     }
+    lines += scheduleLines(cluster, phrases);
     QStringList nodes;
     for (const Node &node : cluster.nodes) {
         nodes << node.endpoint.display();
@@ -119,6 +171,10 @@ ExitCode runClusters(const Arguments &arguments, Terminal &terminal, const Phras
         done = store.find(arguments.targets.first()).map([&](const SavedCluster &cluster) {
             printClusterHistory(cluster, terminal, phrases);
         });
+        break;
+    case Command::ClustersSchedule:
+    case Command::ClustersSilence:
+        done = changeSchedule(store, arguments, terminal, phrases);
         break;
     default:
         return listClusters(store.list(), terminal, phrases);

@@ -6,8 +6,8 @@
 #include "cli/clitext.h"
 #include "cli/outputs.h"
 #include "core/json.h"
+#include "report/changes/comparison.h"
 #include "report/reportcontext.h"
-#include "report/summary/comparison.h"
 
 namespace gordian {
 

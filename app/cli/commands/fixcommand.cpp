@@ -29,8 +29,17 @@ constexpr int kCauseWaitSeconds = 45;
 FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
                        const Phrases &phrases)
     : NodeCommand(arguments, investigation, terminal, phrases),
-      m_fixRunner(investigation, defaultJournalDirectory())
+      m_fixRunner(investigation, defaultJournalDirectory()),
+      m_trial(investigation)
 {
+    connect(&m_trial, &RevertTrial::diagnosisRequested, this,
+            [this] { m_investigation.collect(m_questions.collectOptions()); });
+    connect(&m_trial, &RevertTrial::ended, this, [this](bool hasHelped) {
+        if (!hasHelped) { // otherwise judged() follows
+            m_terminal.say(CliText::tr("None of the targeted symptoms has cleared. Rolling back."));
+            reportPlanning(m_fixRunner.resume(m_plan.id, FixRunner::Way::Undo));
+        }
+    });
     connect(&m_investigation, &Investigation::collectingChanged, this, &FixCommand::judged);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, &FixCommand::judged);
     connectFixRunner();
@@ -71,7 +80,7 @@ void FixCommand::start(const QVector<Node> &nodes)
 {
     switch (m_arguments.fixVerb) {
     case FixVerb::Status:
-        printStatus();
+        m_arguments.targets.isEmpty() ? printFixRuns(m_fixRunner.knownRuns()) : printTranscript();
         return;
     case FixVerb::Resume:
         resume(FixRunner::Way::Proceed);
@@ -105,10 +114,12 @@ void FixCommand::interrupt()
 
 void FixCommand::judged()
 {
-    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy()) {
+    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy() || m_trial.isRunning()) {
         return;
     }
-    if (m_symptomsDeadline) {
+    if (m_isRevertRejected) {
+        printNextCandidate();
+    } else if (m_symptomsDeadline) {
         compare();
     } else if (m_arguments.isRecovery) {
         planRecovery(m_arguments.fix, m_arguments.answers);
@@ -288,7 +299,12 @@ void FixCommand::onPlanReady(const Plan &plan)
             planLines(plan, m_investigation.diagnosis(), m_phrases,
                       fixCommandLine(m_arguments, QStringLiteral("apply"), plan.fix.id) + m_typedAnswers,
                       m_arguments.verbose));
-        printLockOwner(plan);
+        if (m_fixRunner.belongsToOther(plan)) {
+            m_terminal.say(
+                CliText::tr("If the computer that started the fix is no longer available, take over "
+                            "the fix with: gordianctl fix adopt %1")
+                    .arg(Terminal::harmless(plan.node.endpoint.display())));
+        }
     }
     if (!isApplyVerb || !plan.isAllowed()) {
         end(plan.isAllowed() ? ExitCode::NoProblems : ExitCode::Failures);
@@ -314,15 +330,6 @@ void FixCommand::onPlanReady(const Plan &plan)
 }
 
 /// If another workstation holds the node.
-void FixCommand::printLockOwner(const Plan &plan)
-{
-    if (m_fixRunner.belongsToOther(plan)) {
-        m_terminal.say(CliText::tr("If the computer that started the fix is no longer available, take over "
-                                   "the fix with: gordianctl fix adopt %1")
-                           .arg(Terminal::harmless(plan.node.endpoint.display())));
-    }
-}
-
 void FixCommand::resume(FixRunner::Way way)
 {
     const auto known = named();
@@ -403,14 +410,41 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
             m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1")
                                .arg(fixRunWords(m_arguments, m_plan.id)));
         }
-        constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
-        m_symptomsDeadline =
-            QDeadlineTimer(1000LL * std::min(m_plan.fix.verification.withinSeconds, kMaxBackOffSeconds));
+        awaitEffect();
+        return;
+    } else if (isOver && m_arguments.fixVerb == FixVerb::Apply && !m_plan.fix.reverts.isEmpty()
+               && m_investigation.currentCase().baseline.marks.ruledOut.contains(
+                   m_plan.fix.reverts.first())) {
+        m_isRevertRejected = true;
         m_investigation.collect(m_questions.collectOptions());
         return;
     }
     const bool endedAsRequested = isOver && !how.trouble;
     end(withReports(endedAsRequested ? ExitCode::NoProblems : ExitCode::Failures));
+}
+
+void FixCommand::awaitEffect()
+{
+    constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
+    const int seconds = std::min(m_plan.fix.verification.withinSeconds, kMaxBackOffSeconds);
+    m_symptomsDeadline = QDeadlineTimer(1000LL * seconds);
+    if (m_plan.fix.reverts.isEmpty()) {
+        m_investigation.collect(m_questions.collectOptions());
+        return;
+    }
+    m_terminal.say(CliText::tr("Checking whether the revert helps. If it does not, it is rolled back."));
+    m_trial.start(m_plan);
+}
+
+void FixCommand::printNextCandidate()
+{
+    m_terminal.say(CliText::tr("The revert did not help and was rolled back. That change is ruled out."));
+    if (!printsJson()) {
+        const QString offer = m_investigation.diagnosis().causes.value(0).firstOffer();
+        printVerdict(reportInput(), m_arguments, fixCommandLine(m_arguments, QStringLiteral("apply"), offer),
+                     {}, m_terminal, m_phrases);
+    }
+    end(withReports(ExitCode::Failures));
 }
 
 /// The effects of a component becoming healthy again take time to appear.
@@ -531,15 +565,6 @@ void FixCommand::abandon()
         m_terminal.say(m_phrases.error(left.error()));
     }
     end(left ? ExitCode::NoProblems : ExitCode::UsageOrInternal);
-}
-
-void FixCommand::printStatus()
-{
-    if (!m_arguments.targets.isEmpty()) {
-        printTranscript();
-        return;
-    }
-    printFixRuns(m_fixRunner.knownRuns());
 }
 
 void FixCommand::printFixRuns(const QVector<FixRun> &all)

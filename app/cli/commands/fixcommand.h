@@ -11,6 +11,7 @@
 #include "cli/terminal.h"
 #include "report/phrases.h"
 #include "session/fixing/fixrunner.h"
+#include "session/fixing/reverttrial.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
@@ -52,11 +53,9 @@ private:
     void resume(FixRunner::Way way);
     void adoptNext();
     void onAdopted(const QVector<FixRun> &fixRuns);
-    void printLockOwner(const Plan &plan);
     void abandon();
     void printUnknown();
     std::optional<FixRun> named() const;
-    void printStatus();
     void printFixRuns(const QVector<FixRun> &all);
     void printTranscript();
     bool printsJson() const { return m_arguments.outputs.jsonToStandardOutput; }
@@ -65,11 +64,14 @@ private:
     void takeOutput(const QByteArray &bytes);
     void showOutput(const QByteArray &lines);
     void showAction(int action, ActionState state);
+    void awaitEffect();
     void compare();
+    void printNextCandidate();
     void diagnoseAgain();
     void end(ExitCode code);
 
     FixRunner m_fixRunner;
+    RevertTrial m_trial;
     QStringList m_toAdopt; ///< nodes not yet queried
     QVector<FixRun> m_adopted;
     Plan m_plan;
@@ -78,6 +80,7 @@ private:
     std::optional<QDeadlineTimer> m_symptomsDeadline; ///< to clear
     std::optional<QDeadlineTimer> m_causeDeadline; ///< to show
     bool m_recheckAnnounced = false;
+    bool m_isRevertRejected = false; ///< it has not helped, and is rolled back
     bool m_done = false;
 };
 

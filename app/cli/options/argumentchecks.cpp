@@ -62,6 +62,9 @@ Result<void> checkApiOperands(Arguments arguments)
 {
     const bool hasOneObject = arguments.targets.size() == 1 && namesApiObject(arguments.targets.first());
     arguments.targets = arguments.targets.mid(hasOneObject ? 1 : 0);
+    if (!arguments.baselineFile.isEmpty()) {
+        return usageError(CliText::tr("--baseline requires nodes or --cluster"));
+    }
     return usageCheck(!arguments.namesNodes(),
                       CliText::tr("specify either nodes, or at most one object such as pod/NAME; --context, "
                                   "--kubeconfig and --namespace do not apply to nodes"));
@@ -114,6 +117,12 @@ Result<void> checkOperands(const Arguments &arguments)
     case Command::ClustersRemove:
     case Command::ClustersHistory:
         return usageCheck(count == 1, CliText::tr("specify one cluster; see gordianctl clusters list"));
+    case Command::ClustersSchedule:
+        return usageCheck(count == 1 && arguments.minutes, CliText::tr("specify one cluster, and --every"));
+    case Command::ClustersSilence:
+        return usageCheck(count == 2 && arguments.minutes
+                              && (arguments.minutes == 0 || !arguments.reason.trimmed().isEmpty()),
+                          CliText::tr("specify a cluster, the ID of a finding, --for and --reason"));
     case Command::Fix:
         return checkFix(arguments);
     default:
@@ -170,13 +179,19 @@ QString fileIdentity(const QString &path)
 Result<void> checkOutputPaths(const Arguments &arguments)
 {
     const Outputs &outputs = arguments.outputs;
-    QStringList inputs = arguments.inventoryFiles + arguments.sourceFiles + QStringList{arguments.kubeconfig}
+    QStringList inputs = arguments.inventoryFiles + arguments.sourceFiles
+        + QStringList{arguments.kubeconfig, arguments.baselineFile, arguments.webhookFile}
         + (arguments.readsFiles() ? arguments.targets : QStringList());
     std::ranges::transform(inputs, inputs.begin(), fileIdentity);
-    // --case may name an input: that adds text to a saved case.
+    if (!arguments.baselineFile.isEmpty()
+        && fileIdentity(outputs.caseFile) == fileIdentity(arguments.baselineFile)) {
+        return usageError(
+            CliText::tr("%1 is an input; specify another file for the output").arg(outputs.caseFile));
+    }
+    // --case may name any other input: that adds text to a saved case.
     QStringList written{fileIdentity(outputs.caseFile)};
     for (const QString &path : {outputs.html, outputs.json, outputs.markdown, outputs.pdf, outputs.calendar,
-                                outputs.brief, arguments.auditLog, arguments.logFile}) {
+                                outputs.brief, arguments.auditLog, arguments.logFile, arguments.textfile}) {
         const QString file = fileIdentity(path);
         if (!file.isEmpty() && written.contains(file)) {
             return usageError(

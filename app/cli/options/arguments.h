@@ -34,10 +34,13 @@ enum class Command {
     Packs,
     Causes,
     Fix,
+    ClustersCheck,
     Clusters, ///< lists them; the other subcommands follow
     ClustersAdd,
     ClustersRemove,
-    ClustersHistory
+    ClustersHistory,
+    ClustersSchedule,
+    ClustersSilence
 };
 
 /// `fix` subcommands. Those from Resume on take an optional fix ID.
@@ -81,6 +84,11 @@ struct Arguments {
     QStringList targets; ///< nodes, case files or text files, as the command takes
     QStringList connectionWords; ///< the nodes and the options needed to diagnose them, as typed
     QString cluster; ///< the name of a saved one, instead of nodes
+    QString baselineFile; ///< a case to compare with
+    std::optional<int> minutes; ///< between scheduled checks (0: off), or of a silence (0: it ends)
+    QString reason; ///< of a silence
+    QString webhookFile; ///< holds its URL, which is a secret
+    QString textfile; ///< for Prometheus
     bool readsApi = false; ///< through a kubeconfig; the only target, if any, is an API object
     QString kubeconfig;
     QString context;

@@ -359,9 +359,10 @@ Result<Arguments> parseArguments(const QStringList &given)
     if (help.targets.isEmpty()) {
         return usageError(CliText::tr("unknown command \"%1\"; see gordianctl --help").arg(next));
     }
-    return usageError(words.first() == u"fix" ? CliText::tr(
-                          "fix takes list, plan, apply, status, resume, rollback, abandon or adopt")
-                                              : CliText::tr("clusters takes list, add, remove or history"));
+    return usageError(
+        words.first() == u"fix"
+            ? CliText::tr("fix takes list, plan, apply, status, resume, rollback, abandon or adopt")
+            : CliText::tr("clusters takes list, add, history, schedule, check, silence or remove"));
 }
 
 QVector<TextLine> helpLines(const QString &topic)

@@ -6,6 +6,7 @@
 #include "assistant/modelsettings.h"
 #include "cli/clitext.h"
 #include "cli/options/argumentchecks.h"
+#include "session/clusters/schedule.h"
 
 #include <QRegularExpression>
 
@@ -132,6 +133,14 @@ QVector<CommandEntry> subcommands()
                 "clusters add staging --inventory hosts.ini"_s),
         command(Command::ClustersHistory, u"clusters history  NAME"_s,
                 CliText::tr("Show past checks and what changed, newest first"), u"clusters history prod"_s),
+        command(Command::ClustersSchedule, u"clusters schedule  NAME"_s,
+                CliText::tr("Set how often a cluster is checked"), u"clusters schedule prod --every 6h"_s),
+        command(Command::ClustersCheck, u"clusters check  [NAME...]"_s,
+                CliText::tr("Check these clusters, or those that are due, and report new findings"),
+                u"clusters check prod\nclusters check --webhook-file hook.url --textfile gordian.prom"_s),
+        command(Command::ClustersSilence, u"clusters silence  NAME FINDING"_s,
+                CliText::tr("Stop reporting a warning for some time"),
+                u"clusters silence prod 'host.disk@*' --for 7d --reason planned"_s),
         command(Command::ClustersRemove, u"clusters remove  NAME"_s,
                 CliText::tr("Remove a saved cluster and its history"), u"clusters remove prod"_s),
     };
@@ -217,7 +226,8 @@ struct Scopes {
     QString diagnoses = checks + u",triage,report,second-opinion"_s;
     QString reports = diagnoses + u",compare,recover,fix apply,fix status,fix resume,fix rollback"_s;
     QString all = route + u","_s + reports
-        + u",explain,causes,probes,packs,fix abandon,clusters list,clusters history,clusters remove"_s;
+        + u",explain,causes,probes,packs,fix abandon,clusters list,clusters history,clusters remove,"
+          "clusters schedule,clusters check,clusters silence"_s;
 };
 
 QVector<OptionEntry> maintenanceOptions(Arguments &a)
@@ -257,6 +267,30 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
             option(u"--yes HASH"_s, u"recover,fix apply"_s, into(a.yes),
                    CliText::tr("Apply the plan with this hash, as printed by the preview")),
         };
+}
+
+QVector<OptionEntry> scheduleOptions(Arguments &a)
+{
+    const auto duration = [&a](int lowest) {
+        return [&a, lowest](const QString &value) {
+            a.minutes = value == u"off" ? 0 : parseMinutes(value);
+            return usageCheck(a.minutes == 0 || a.minutes >= lowest,
+                              CliText::tr("expected off, or a time from %1m to 366d such as 6h; got \"%2\"")
+                                  .arg(lowest)
+                                  .arg(value));
+        };
+    };
+    return {
+        option(u"--every TIME"_s, u"clusters schedule"_s, duration(kMinScheduleMinutes),
+               CliText::tr("Time between checks, such as 30m, 6h or 1d; or off")),
+        option(u"--for TIME"_s, u"clusters silence"_s, duration(1),
+               CliText::tr("How long the silence lasts; off ends it")),
+        option(u"--reason TEXT"_s, u"clusters silence"_s, into(a.reason), CliText::tr("Why it is silenced")),
+        option(u"--webhook-file FILE"_s, u"clusters check"_s, into(a.webhookFile),
+               CliText::tr("Post new findings to the URL in this file")),
+        option(u"--textfile FILE"_s, u"clusters check"_s, into(a.textfile),
+               CliText::tr("Write metrics for the Prometheus node exporter")),
+    };
 }
 
 QVector<OptionEntry> kubeconfigOptions(Arguments &a)
@@ -332,6 +366,9 @@ QVector<OptionEntry> connectionOptions(Arguments &a, const Scopes &in)
         option(u"--cluster NAME"_s, in.nodes, into(a.cluster),
                CliText::tr("Use the nodes of a saved cluster and record the check"),
                u"--inventory,--local"_s),
+        option(u"--baseline CASE"_s, u"diagnose,network,mcp,second-opinion,fix list,fix plan,fix apply"_s,
+               into(a.baselineFile),
+               CliText::tr("Compare with this saved case instead of the last healthy check")),
         option(u"--identity FILE"_s, in.route, into(a.identityFiles),
                CliText::tr("Private key to try first (repeatable)")),
         option(u"--jump HOST[,HOST]"_s, in.route, std::bind_front(addJumps, std::ref(a.jumps)),
@@ -340,7 +377,7 @@ QVector<OptionEntry> connectionOptions(Arguments &a, const Scopes &in)
                CliText::tr("SSH config, or none (default: ~/.ssh/config)")),
         option(u"--allow-command TEXT"_s, in.login, into(a.allowedCommands),
                CliText::tr("Run exactly this ProxyCommand or credential plugin without confirmation")),
-        option(u"--known-hosts FILE"_s, in.login, into(a.knownHostsFile),
+        option(u"--known-hosts FILE"_s, in.login + u",clusters check"_s, into(a.knownHostsFile),
                CliText::tr("Trusted host keys (default: ~/.ssh/known_hosts)")),
         descriptorOption(u"--password-fd"_s, in.login, a.passwordFd,
                          CliText::tr("Read the SSH password from this file descriptor")),
@@ -374,7 +411,7 @@ QVector<OptionEntry> collectionOptions(Arguments &a, const Scopes &in)
         + QList{
             option(u"--demo-healthy"_s, u"diagnose,network"_s, healthy,
                    CliText::tr("Use the built-in recording of a healthy cluster"), realNodes + u",--demo"_s),
-            option(u"--no-network-tests"_s, in.checks + u",mcp,second-opinion,"_s + in.fixes,
+            option(u"--no-network-tests"_s, in.checks + u",mcp,second-opinion,clusters check,"_s + in.fixes,
                    assign(a.networkTests, false), CliText::tr("Do not send test packets from existing pods")),
             option(u"--script"_s, u"probes"_s, into(a.asScript),
                    CliText::tr("Print a script to run on a node manually; triage reads its output")),
@@ -459,7 +496,8 @@ QVector<CommandEntry> commandEntries()
 QVector<OptionEntry> optionEntries(Arguments &arguments)
 {
     const Scopes in;
-    return maintenanceOptions(arguments) + assistantOptions(arguments) + kubeconfigOptions(arguments)
+    return maintenanceOptions(arguments) + scheduleOptions(arguments) + assistantOptions(arguments)
+        + kubeconfigOptions(arguments)
         + marked(&OptionEntry::isForConnecting, connectionOptions(arguments, in))
         + collectionOptions(arguments, in) + outputOptions(arguments, in)
         + marked(&OptionEntry::isForConnecting, packOptions(arguments, in))

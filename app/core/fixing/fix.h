@@ -26,6 +26,7 @@ struct TextChange {
         Replace, ///< lines: replaces `pattern` with `to`; drops an emptied line
         Append, ///< lines: appends `to`, unless `pattern` matches a line
         RemoveFromFlag, ///< removes `to` ("b" or "b=...") from "--flag=a,b=c" in the argument list at `path`
+        Revert, ///< gives the settings that `path` names the values that they have in the earlier text `to`
     };
     Kind kind = Kind::Set;
     QStringList path; ///< keys; a number is a 0-based list index
@@ -128,6 +129,7 @@ struct Fix {
     QVector<FixOption> options; ///< their placeholders are still unfilled
     int stage = 0; ///< a part runs after all those of earlier stages
     QStringList revisions = {}; ///< of the packs' fixes that it consists of (core/fixing/revision.h)
+    QStringList reverts = {}; ///< IDs of the changes that it reverts; it is rolled back unless that helps
 
     friend bool operator==(const Fix &, const Fix &) = default;
 };

@@ -60,6 +60,7 @@ inline constexpr auto kFields<Fix> = recordfields::all(
     fieldOf<FieldForm::Omitted>("affects", &Fix::affects),
     fieldOf<FieldForm::Omitted>("settings", &Fix::settings),
     fieldOf<FieldForm::Omitted>("options", &Fix::options), fieldOf<FieldForm::Omitted>("stage", &Fix::stage),
-    fieldOf<FieldForm::Omitted>("revisions", &Fix::revisions));
+    fieldOf<FieldForm::Omitted>("revisions", &Fix::revisions),
+    fieldOf<FieldForm::IfSet>("reverts", &Fix::reverts));
 
 } // namespace gordian

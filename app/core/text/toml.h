@@ -6,7 +6,6 @@
 // assume the assertions, and "[[[" triggers one (3.3.0). This header turns them into ordinary errors, so
 // never include toml++ directly. Any thread.
 
-#include <algorithm>
 #include <stdexcept>
 #include <string_view>
 
@@ -34,8 +33,16 @@ namespace gordian {
 inline toml::table parseToml(std::string_view text)
 {
     // The library limits the nesting of values, but follows dotted keys until the stack overflows.
-    if (constexpr int kMaxDots = 5000; std::ranges::count(text, '.') > kMaxDots) {
-        throw toml::parse_error("too many keys", toml::source_position{1, 1});
+    // A key cannot span lines, but arrays of inline tables can nest keys, so the open ones add up.
+    constexpr int kMaxDots = 5000;
+    int dots = 0;
+    bool hasInlineTable = false;
+    for (const char each : text) {
+        hasInlineTable = hasInlineTable || each == '{';
+        dots = each == '\n' && !hasInlineTable ? 0 : dots + int(each == '.');
+        if (dots > kMaxDots) {
+            throw toml::parse_error("too many keys", toml::source_position{1, 1});
+        }
     }
     try {
         return toml::parse(text);

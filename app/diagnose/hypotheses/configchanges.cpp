@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/hypotheses/configchanges.h"
 
+#include "core/lists.h"
 #include "core/text/glob.h"
 #include "core/text/linetime.h"
 #include "diagnose/logs/instance.h"
 #include "diagnose/vertices.h"
+#include "state/diff.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -56,6 +58,25 @@ LogTail settingsIn(const FactStore &facts, const ParsedArtifact &reading)
         }
     }
     return settings;
+}
+
+/// The baseline shows what this modification changed, so its age and the defaults add nothing.
+bool isInBaseline(const FactStore &facts, const Fact &change)
+{
+    const ClusterSnapshot &baseline = facts.investigated().baseline.snapshot;
+    const NodeRecord &record = *facts.record(change.source.node);
+    const NodeSnapshot *earlier =
+        sameNodeIn(baseline, {record.node.id, record.node.name, {}, {}, record.connection.hostKeySha256});
+    const auto listsIt = [&](const StateItem &item) {
+        const ParsedArtifact *files =
+            item.kind == ObjectKind::File ? facts.reading(record.node.id, item.probe) : nullptr;
+        return files && earlier->groups.contains(item.id)
+            && (files->artifact.output.contains(change.subject.toUtf8())
+                || findBy(files->artifact.sections, change.subject, &Section::name));
+    };
+    return earlier && std::ranges::any_of(facts.knowledge().state(), listsIt)
+        && parseTimestamp(displayValue(change.value)).value_or(0) - facts.clockOffset(record.node.id)
+        > baseline.time.toMSecsSinceEpoch();
 }
 
 QString differingLines(const ConfigChange &change)
@@ -192,8 +213,9 @@ const QVector<ConfigChange> &ConfigChanges::all() const
     m_all.emplace();
     for (const QString &node : facts().nodes()) {
         for (const Fact *change : facts().facts(node, FactRole::FileChanged)) {
+            const bool isRecent = ageOf(*change) < kDayMs && !isInBaseline(facts(), *change);
             for (const Component *reader :
-                 ageOf(*change) < kDayMs ? readersOf(node, change->subject) : QVector<const Component *>()) {
+                 isRecent ? readersOf(node, change->subject) : QVector<const Component *>()) {
                 m_all->append({node, reader, change, differencesIn(node, change->subject), false});
             }
         }

@@ -3,12 +3,17 @@
 
 #include "fix/edit/textedit.h"
 
+#include "state/revertedtext.h"
+
 namespace gordian {
 
 namespace {
 
 Result<QByteArray> editedBy(const QByteArray &before, TextFormat format, const TextChange &change)
 {
+    if (change.kind == TextChange::Kind::Revert) {
+        return withSettingsReverted(before, change.to, format, change.path);
+    }
     switch (format) {
     case TextFormat::Toml:
         return editedToml(before, change);

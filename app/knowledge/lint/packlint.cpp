@@ -24,10 +24,14 @@ Place placeOf(const PackLintInfo &notes, const QString &name)
     return notes.places.value(name);
 }
 
-/// derived.COMPONENT.ERROR
+/// derived.COMPONENT.ERROR, or changed.ITEM, added.ITEM or removed.ITEM for a state item
 bool isDerivable(const KnowledgeBase &knowledge, const QString &id)
 {
     const QStringList parts = id.split(QLatin1Char('.'));
+    if (parts.size() == 2
+        && (parts.first() == u"changed" || parts.first() == u"added" || parts.first() == u"removed")) {
+        return std::ranges::count(knowledge.state(), parts.last(), &StateItem::id) > 0;
+    }
     return parts.size() == 3 && parts.at(0) == QLatin1String("derived") && knowledge.component(parts.at(1))
         && std::ranges::count(knowledge.errorPatterns(), parts.at(2), &ErrorPattern::id) > 0;
 }
@@ -179,7 +183,7 @@ QString placeholderError(const KnowledgeBase &knowledge, const QString &name, co
     static const QRegularExpression differenceRegex(QStringLiteral(
         "^difference\\.(?:file|usual|rejected|corrected|obsolete|(?:added|changed)-(?:flag|key))$"));
     static const QRegularExpression supplied(QStringLiteral(
-        R"(^(?:object\.(?:name|in|actual|expected|kind|namespace|owner|words)|(?:option|with|match|your)\.[a-z_-]+)$)"));
+        R"(^(?:object\.(?:name|in|actual|expected|kind|namespace|owner|words|file)|(?:option|with|match|your)\.[a-z_-]+)$)"));
     if (name.contains(differenceRegex) || name.contains(supplied)) {
         return {};
     }

@@ -4,9 +4,9 @@
 
 #include "core/lists.h"
 #include "core/vertexstate.h"
+#include "report/changes/comparison.h"
 #include "report/document/documentparts.h"
 #include "report/document/preflightreport.h"
-#include "report/summary/comparison.h"
 #include "report/summary/modelanswer.h"
 #include "report/summary/postmortem.h"
 #include "report/visibletext.h"

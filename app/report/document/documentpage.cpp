@@ -395,6 +395,10 @@ QVector<DocumentPart> PageComposer::compose()
     addSteps();
     addOtherCauses();
     addSymptoms();
+    if (!isTicket() && !m_context.input.earlier) {
+        m_parts.append(
+            changesPart(m_context, m_detailLevel == DetailLevel::Page ? kChangesOnPage : kChangesInAppendix));
+    }
     add("workloads", QT_TRANSLATE_NOOP("report", "Workloads"),
         workloadBlocks(m_context, m_narrative,
                        isTicket()                               ? 0

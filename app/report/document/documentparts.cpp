@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/documentparts.h"
 
+#include "core/text/join.h"
+#include "report/changes/changesummary.h"
+#include "report/visibletext.h"
+
 #include "report/summary/fixruntranscript.h"
 
 #include <algorithm>
@@ -154,6 +158,32 @@ QVector<Block> transcriptBlocks(const ReportContext &context, const FixRunRecord
                   << CommandBlock{transcript.verificationCommand}
                   << TextBlock{context.say(QT_TRANSLATE_NOOP("report", "Event log")), TextEmphasis::Strong}
                   << pairsTable({context.say(QT_TRANSLATE_NOOP("report", "Time")), what}, transcript.events);
+}
+
+DocumentPart changesPart(const ReportContext &context, qsizetype limit)
+{
+    constexpr qsizetype kMaxValuesLength = 300;
+    const ChangeSummary summary = reportedChanges(context.words);
+    DocumentPart part{QStringLiteral("changes"), summary.headline};
+    QStringList counted;
+    for (const ChangeSection &section : summary.sections) {
+        ListBlock list;
+        for (const ReportedChange &each : section.changes.mid(0, section.isFolded() ? 0 : limit)) {
+            list.entries.append({each.subject, visibleLine(each.values, kMaxValuesLength)});
+        }
+        limit -= list.entries.size();
+        if (!list.entries.isEmpty()) {
+            part.blocks << TextBlock{section.title, TextEmphasis::Strong} << list;
+        }
+        if (const qsizetype more = section.changes.size() - list.entries.size(); more > 0) {
+            counted << (list.entries.isEmpty() ? QStringLiteral("%1: %2")
+                                               : context.say(QT_TRANSLATE_NOOP("report", "%1: %2 more")))
+                           .arg(section.title, context.phrases.number(more));
+        }
+    }
+    part.blocks << TextBlock{dotSeparated(counted), TextEmphasis::Quiet}
+                << TextBlock{summary.detail, TextEmphasis::Quiet} << TextBlock{summary.notCompared};
+    return part;
 }
 
 } // namespace gordian

@@ -15,6 +15,10 @@ ListBlock listOf(const QVector<Remark> &remarks);
 ListBlock listOf(const QVector<FaultRow> &rows);
 /// Its sentence, proof, reasons and steps.
 QVector<Block> causeBlocks(const ReportedCause &cause);
+inline constexpr qsizetype kChangesOnPage = 10;
+inline constexpr qsizetype kChangesInAppendix = 500;
+/// The most relevant changes, at most `limit`, under the titles of their sections. The others are counted.
+DocumentPart changesPart(const ReportContext &context, qsizetype limit);
 /// One of each kind, however many nodes have it.
 QVector<const CycleExplanation *> distinctCycles(const Diagnosis &diagnosis);
 

@@ -8,8 +8,10 @@
 #include "casefile/codenames.h"
 #include "core/computedoutput.h"
 #include "core/productversion.h"
+#include "report/changes/comparison.h"
 #include "report/document/document.h"
 #include "report/document/preflightreport.h"
+#include "report/formats/jsonchanges.h"
 #include "report/formats/jsonfilter.h"
 #include "report/formats/jsonfixrun.h"
 #include "report/formats/jsonheadline.h"
@@ -17,7 +19,6 @@
 #include "report/formats/jsonvalues.h"
 #include "report/reportcontext.h"
 #include "report/summary/anonymizationnote.h"
-#include "report/summary/comparison.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/manualsteps.h"
 #include "report/summary/modelanswer.h"
@@ -371,6 +372,9 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
         report = limitedToDocument(std::move(report), composeDocument(context, exportDetailLevel(options)));
     }
     report["collectedAt"] = timePoint(reportTime(input.investigated));
+    if (Json changes = preflight ? Json() : changesAsJson(context); !changes.is_null()) {
+        report["changes"] = std::move(changes);
+    }
     if (preflight) {
         report["preflight"] = preflightAsJson(*preflight, prediction, context);
     }

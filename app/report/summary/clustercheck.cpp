@@ -4,9 +4,12 @@
 
 #include "core/freshness.h"
 #include "core/overallhealth.h"
-#include "report/summary/narrative.h"
+#include "core/vertexstate.h"
+#include "report/changes/changesummary.h"
 #include "report/summary/preflightsummary.h"
 #include "report/visibletext.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -69,6 +72,58 @@ std::pair<QString, QString> checkTexts(const ClusterCheck &check, const Narrativ
             details.join(QStringLiteral(" · "))};
 }
 
+/// Workloads that fail in the same way are numbered, so another one would inherit the notification of the
+/// first.
+QString stableId(QString id, const QString &finding, const ReportInput &input)
+{
+    static const QRegularExpression number(QStringLiteral(R"(-\d+$)"));
+    const auto &workloads = input.diagnosis.workloads;
+    const FailureGroup *group =
+        workloads ? findBy(workloads->groups, finding.section(u'/', -1), &FailureGroup::id) : nullptr;
+    return group ? QString(id.remove(number) + u':' + group->workloads.value(0).subject) : id;
+}
+
+QVector<CheckFinding> findingsOf(const ReportInput &input, const ClusterCheck &check)
+{
+    constexpr qsizetype kMaxFindings = 50;
+    const Diagnosis &diagnosis = input.diagnosis;
+    QVector<CheckFinding> found;
+    forEachCheckLanguage([&](const Phrases &phrases) {
+        const CaseFormatter words(input, phrases);
+        qsizetype count = 0;
+        const auto add = [&](const QString &id, const QString &node, const QString &text, bool isOutage) {
+            if (count == found.size() && count < kMaxFindings) {
+                found.append({node.isEmpty() ? id : QString(id + u'@' + words.nodeName(node)), {}, isOutage});
+            }
+            if (count < found.size()) {
+                setCheckText(found[count++].text, phrases, text);
+            }
+        };
+        if (!check.isComplete) {
+            add(QStringLiteral("not-checked"), {},
+                phrases.say(QT_TRANSLATE_NOOP("report", "Some nodes or checks returned no data")),
+                !check.hasData);
+        }
+        QStringList explained;
+        for (const CauseVerdict &cause : diagnosis.causes) {
+            if (cause.confidence != Confidence::Possible) {
+                add(stableId(cause.id, cause.explains.value(0), input), cause.node, words.in(cause.sentence),
+                    isStatedCause(cause) && diagnosis.overall == Overall::Failures);
+                explained += cause.explains;
+            }
+        }
+        for (const Finding &each : diagnosis.findings) {
+            if (isFaulty(each.health) && !explained.contains(findingKey(each))) {
+                add(stableId(each.id, findingKey(each), input), each.node,
+                    words.on(words.componentName(each.component), {each.node}) + QLatin1String(": ")
+                        + words.in(each.says),
+                    each.health == Health::Failed);
+            }
+        }
+    });
+    return found;
+}
+
 } // namespace
 
 ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &snapshot,
@@ -105,6 +160,7 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
     check.needsLogin = std::ranges::any_of(input.investigated.nodes, failedAtPrompt);
     check.isUnreachable =
         !input.investigated.nodes.isEmpty() && std::ranges::all_of(input.investigated.nodes, failedToConnect);
+    check.findings = findingsOf(input, check);
     forEachCheckLanguage([&](const Phrases &phrases) {
         auto [summary, detail] = checkTexts(check, narrate(input, phrases), unchecked, phrases);
         if (const auto &preflight = input.diagnosis.preflight) {
@@ -148,20 +204,18 @@ QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCh
     return changes;
 }
 
-ClusterChange describeSettingChange(const QString &setting, const QStringList &nodes, const QString &before,
-                                    const QString &after)
+ClusterChange describeSettingChange(const ObjectChange &change)
 {
-    ClusterChange change;
+    ClusterChange text;
     forEachCheckLanguage([&](const Phrases &phrases) {
-        const auto shown = [&](const QString &value) {
-            return value.isEmpty() ? phrases.say(QT_TRANSLATE_NOOP("report", "not set")) : value;
-        };
-        setCheckText(change.subject, phrases,
-                     phrases.say(QT_TRANSLATE_NOOP("report", "%1 on %2"))
-                         .arg(setting, nodes.join(QStringLiteral(", "))));
-        setCheckText(change.detail, phrases, QStringLiteral("%1 → %2").arg(shown(before), shown(after)));
+        setCheckText(text.subject, phrases,
+                     change.nodes.isEmpty()
+                         ? change.label
+                         : phrases.say(QT_TRANSLATE_NOOP("report", "%1 on %2"))
+                               .arg(change.label, change.nodes.join(QStringLiteral(", "))));
+        setCheckText(text.detail, phrases, describeValues(change, phrases));
     });
-    return change;
+    return text;
 }
 
 QStringList changeLines(const ClusterCheck &check, const Phrases &phrases)

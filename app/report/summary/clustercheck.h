@@ -19,6 +19,15 @@ struct ClusterChange {
     friend bool operator==(const ClusterChange &, const ClusterChange &) = default;
 };
 
+/// Something that a scheduled check reports once.
+struct CheckFinding {
+    QString id; ///< "CAUSE@NODE" or "CHECK@NODE"; without a node for the cluster; with ":WORKLOAD" before it
+    LocalizedText text;
+    bool isOutage = false; ///< cannot be silenced
+
+    friend bool operator==(const CheckFinding &, const CheckFinding &) = default;
+};
+
 struct ClusterCheck {
     ClusterSnapshot snapshot;
     Health health = Health::Unknown; ///< healthy only if every node was fully checked
@@ -31,7 +40,13 @@ struct ClusterCheck {
     bool isFirst = true; ///< there was nothing to compare with
     QVector<ClusterChange> changes; ///< the first ones
     int changeCount = 0;
+    QVector<CheckFinding> findings; ///< the first ones: causes, what they do not explain, and missing data
 };
+
+template <>
+inline constexpr auto kFields<CheckFinding> = recordfields::all(fieldOf("id", &CheckFinding::id),
+                                                                fieldOf("text", &CheckFinding::text),
+                                                                fieldOf("isOutage", &CheckFinding::isOutage));
 
 template <>
 inline constexpr auto kFields<ClusterChange> = recordfields::all(fieldOf("subject", &ClusterChange::subject),
@@ -45,14 +60,14 @@ inline constexpr auto kFields<ClusterCheck> = recordfields::all(
     fieldOf("needsLogin", &ClusterCheck::needsLogin),
     fieldOf<FieldForm::IfSet>("isUnreachable", &ClusterCheck::isUnreachable),
     fieldOf("isFirst", &ClusterCheck::isFirst), fieldOf("changes", &ClusterCheck::changes),
-    fieldOf("changeCount", &ClusterCheck::changeCount));
+    fieldOf("changeCount", &ClusterCheck::changeCount),
+    fieldOf<FieldForm::IfSet>("findings", &ClusterCheck::findings));
 
 /// Without changes. `skipped`: nodes of the cluster that are not part of the case.
 ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &snapshot,
                             const QVector<Node> &skipped);
 QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCheck &after);
-ClusterChange describeSettingChange(const QString &setting, const QStringList &nodes, const QString &before,
-                                    const QString &after);
+ClusterChange describeSettingChange(const ObjectChange &change);
 /// One line per change; without changes, one line that says whether there are none or they are unknown.
 QStringList changeLines(const ClusterCheck &check, const Phrases &phrases);
 

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary/narrative.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
+#include "report/changes/changesummary.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/headline.h"
 #include "report/summary/manualsteps.h"
@@ -40,6 +42,7 @@ private:
     void findSymptoms();
     QString sentenceOf(const QVector<const CauseVerdict *> &similar, const QStringList &nodes) const;
     void addKeyEvidence(const CauseVerdict &verdict, ReportedCause &cause) const;
+    void addChange(const CauseVerdict &verdict, ReportedCause &cause) const;
     ReportedCause causeOf(const QVector<const CauseVerdict *> &similar);
     void addCauses();
     void addHarmless();
@@ -113,6 +116,28 @@ void Narrator::addKeyEvidence(const CauseVerdict &verdict, ReportedCause &cause)
     }
 }
 
+/// A cause that is only a change has both values in its sentence.
+void Narrator::addChange(const CauseVerdict &verdict, ReportedCause &cause) const
+{
+    const AssessedChange *change =
+        findBy(diagnosis().stateChanges.all, verdict.changes.value(0), &AssessedChange::id);
+    if (!change) {
+        return;
+    }
+    QString text = QStringLiteral("%1: %2").arg(change->label, describeValues(*change, m_words.phrases()));
+    if (verdict.changes.size() > 1) {
+        text += QLatin1String(", ")
+            + m_words.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(verdict.changes.size() - 1);
+    }
+    if (verdict.changes.size() > 1 || !verdict.id.endsWith(u'.' + change->item)) {
+        cause.faultRows.prepend(
+            {change->reference == ChangeReference::Baseline
+                 ? m_words.say(QT_TRANSLATE_NOOP("report", "Changed"))
+                 : m_words.say(QT_TRANSLATE_NOOP("report", "Differs from %1")).arg(change->referenceName),
+             text});
+    }
+}
+
 ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
 {
     const CauseVerdict &first = *similar.first();
@@ -132,6 +157,7 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
     cause.sources = first.sources;
     cause.fault = first.fault;
     cause.faultRows = faultRows(first.fault, m_words.phrases());
+    addChange(first, cause);
     addKeyEvidence(first, cause);
     const QVector<ChainLink> links = chainLinks(m_displayed, first);
     for (const ChainLink &link : links.size() > 1 ? links : QVector<ChainLink>()) {
@@ -170,6 +196,9 @@ void Narrator::addCauses()
     QHash<QString, qsizetype> groupOf;
     for (const CauseVerdict &verdict : std::as_const(m_displayed.causes)) {
         const QString key = verdict.id + u' ' + QString::number(int(verdict.confidence))
+            + (m_words.input().knowledge.cause(verdict.id) || verdict.changes.isEmpty()
+                   ? QString()
+                   : verdict.fault.object.name)
             + (verdict.isOtherIssue ? u'?' : u'!');
         if (!groupOf.contains(key)) {
             groupOf.insert(key, groups.size());

@@ -75,16 +75,20 @@ void ClusterChecker::start(const SavedCluster &cluster)
     }
     declineAllPrompts(investigation->questions());
     auto *tracker = new ClusterTracker(*investigation, m_store, investigation);
-    tracker->follow(cluster);
     connect(tracker, &ClusterTracker::failed, this, &ClusterChecker::failed);
+    tracker->follow(cluster);
     // Connected after the tracker, which has recorded the result by then.
-    connect(investigation, &Investigation::diagnosisChanged, this, [this, investigation, id = cluster.id] {
-        if (!investigation->isBusy()) {
-            m_running.remove(id);
-            investigation->deleteLater();
-            startQueued();
-        }
-    });
+    connect(investigation, &Investigation::diagnosisChanged, this,
+            [this, investigation, tracker, id = cluster.id] {
+                if (!investigation->isBusy()) {
+                    m_running.remove(id);
+                    investigation->deleteLater();
+                    if (tracker->lastCheck()) {
+                        emit checked(id);
+                    }
+                    startQueued();
+                }
+            });
     CollectOptions options;
     options.privileges = cluster.privileges;
     options.networkTests = m_testsNetwork;

@@ -39,6 +39,7 @@ public:
 
 signals:
     void stateChanged();
+    void checked(const QString &id); ///< and recorded
     void failed(const gordian::Error &error);
 
 private:

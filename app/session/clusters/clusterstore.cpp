@@ -4,6 +4,7 @@
 
 #include "casefile/caserecords.h"
 #include "casefile/recordjson.h"
+#include "casefile/snapshotrecords.h"
 #include "core/overallhealth.h"
 #include "core/system.h"
 #include "core/untrustedfile.h"
@@ -23,7 +24,7 @@ namespace gordian {
 
 namespace {
 
-constexpr int kClusterFormat = 2;
+constexpr int kClusterFormat = 3;
 constexpr qint64 kMaxClusterFileBytes = 64 * 1024 * 1024;
 
 tl::unexpected<Error> clusterError(ErrorCode code, const char *bound, const QString &name = {})
@@ -60,7 +61,9 @@ Json clusterToJson(const SavedCluster &cluster)
             {"name", cluster.name},
             {"nodes", nodes},
             {"privileges", storedPrivileges().value(cluster.privileges)},
-            {"baseline", JsonOf<ClusterSnapshot>::write(cluster.baseline)},
+            {"lastKnown", snapshotToJson(cluster.lastKnown)},
+            {"marks", JsonOf<ChangeMarks>::write(cluster.marks)},
+            {"schedule", JsonOf<CheckSchedule>::write(cluster.schedule)},
             {"history", JsonOf<QVector<ClusterCheck>>::write(cluster.history)}};
 }
 
@@ -95,7 +98,10 @@ Result<SavedCluster> clusterFromJson(const Json &json)
     SavedCluster cluster;
     cluster.name = textAt(json, "name");
     cluster.privileges = storedPrivileges().key(textAt(json, "privileges"), ShellPrivileges::Account);
-    cluster.baseline = JsonOf<ClusterSnapshot>::read(valueAt(json, "baseline"));
+    // Before format 3 it had another name, and groups that cannot be compared with the current ones.
+    cluster.lastKnown = snapshotFromJson(valueAt(json, json.contains("baseline") ? "baseline" : "lastKnown"));
+    cluster.marks = JsonOf<ChangeMarks>::read(valueAt(json, "marks"));
+    cluster.schedule = JsonOf<CheckSchedule>::read(valueAt(json, "schedule"));
     cluster.history = JsonOf<QVector<ClusterCheck>>::read(valueAt(json, "history"));
     for (const Json &node : itemsAt(json, "nodes")) {
         cluster.nodes.push_back(nodeFromJson(node).value_or(NodeRecord()).node);
@@ -112,36 +118,58 @@ Result<SavedCluster> clusterFromJson(const Json &json)
     return cluster;
 }
 
+/// This file is read whenever the clusters are listed. The rest is in the SnapshotStore.
+ClusterSnapshot withOnlyValues(ClusterSnapshot snapshot)
+{
+    const auto dropTexts = [](ObjectGroups &groups) {
+        std::ranges::for_each(groups, [](ObjectGroup &each) { each.text.clear(); });
+    };
+    for (NodeSnapshot &node : snapshot.nodes) {
+        dropTexts(node.groups);
+        node.messages.clear();
+    }
+    dropTexts(snapshot.objects);
+    snapshot.failures.clear();
+    snapshot.failingWorkloads.clear();
+    return snapshot;
+}
+
 } // namespace
 
-void SavedCluster::addCheck(ClusterCheck check)
+void SavedCluster::addCheck(ClusterCheck check, const std::function<bool(const ObjectChange &)> &isRoutine)
 {
     constexpr qsizetype kMaxChanges = 30;
+    check.snapshot = withOnlyValues(check.snapshot);
     if (check.hasData) {
-        check.isFirst = std::ranges::all_of(baseline.nodes,
+        check.isFirst = std::ranges::all_of(lastKnown.nodes,
                                             [](const NodeSnapshot &each) { return each.groups.isEmpty(); });
         if (const auto last = std::ranges::find(history, true, &ClusterCheck::hasData);
             last != history.end()) {
             check.changes = healthChanges(*last, check);
         }
-        const QVector<ObjectChange> settings = changesBetween(baseline, check.snapshot);
+        QVector<ObjectChange> settings = changesBetween(lastKnown, check.snapshot);
+        settings.removeIf([&](const ObjectChange &each) { return isRoutine && isRoutine(each); });
         check.changeCount = int(check.changes.size() + settings.size());
         for (const ObjectChange &change : settings.mid(0, kMaxChanges)) {
-            check.changes << describeSettingChange(change.label, change.nodes, change.before, change.after);
+            check.changes << describeSettingChange(change);
         }
         check.changes = check.changes.mid(0, kMaxChanges);
         // The certificate that expires first may be on a node that was not reached.
         if (QDateTime &expiry = check.snapshot.certificateExpiry; !check.isComplete
-            && baseline.certificateExpiry.isValid()
-            && (!expiry.isValid() || baseline.certificateExpiry < expiry)
+            && lastKnown.certificateExpiry.isValid()
+            && (!expiry.isValid() || lastKnown.certificateExpiry < expiry)
             && std::ranges::count(check.snapshot.nodes, Health::Unknown, &NodeSnapshot::health) > 0) {
-            expiry = baseline.certificateExpiry;
-            check.snapshot.certificateName = baseline.certificateName;
+            expiry = lastKnown.certificateExpiry;
+            check.snapshot.certificateName = lastKnown.certificateName;
         }
-        baseline = withLastKnownValues(check.snapshot, baseline);
+        lastKnown = withLastKnownValues(check.snapshot, lastKnown);
     }
     for (NodeSnapshot &node : check.snapshot.nodes) {
         node = {node.id, node.name, node.health, {}};
+    }
+    check.snapshot.objects.clear();
+    if (!history.isEmpty()) {
+        history.first().findings.clear(); // only the current ones are reported
     }
     history.prepend(check);
     history = history.mid(0, kMaxClusterHistory);
@@ -254,10 +282,15 @@ Result<void> ClusterStore::remove(const QString &id)
 {
     return whileLocked([&] {
         QFile file(pathOf(id));
-        return !file.exists() || file.remove()
+        return snapshots(id).removeAll() && (!file.exists() || file.remove())
             ? Result<void>()
             : failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), pathOf(id)}});
     });
+}
+
+SnapshotStore ClusterStore::snapshots(const QString &id) const
+{
+    return {QStringLiteral("%1/%2.snapshots").arg(m_directory, id), id};
 }
 
 Result<void> ClusterStore::whileLocked(const std::function<Result<void>()> &work)

@@ -5,7 +5,7 @@
 // Saved clusters, shared by the GUI and the CLI: one private file each, without secrets (ADR 27). Nothing is
 // cached, so other processes may use the directory too. Owned by main(); lives on its thread.
 
-#include "report/summary/clustercheck.h"
+#include "session/clusters/snapshotstore.h"
 #include "transport/transport.h"
 
 #include <QObject>
@@ -16,16 +16,46 @@ namespace gordian {
 
 inline constexpr qsizetype kMaxClusterHistory = 50;
 
+/// Scheduled checks do not notify about this finding.
+struct Silence {
+    QString finding; ///< a glob for CheckFinding::id
+    QString reason;
+    QDateTime until;
+
+    friend bool operator==(const Silence &, const Silence &) = default;
+};
+
+struct CheckSchedule {
+    int minutes = 0; ///< between checks; 0: off
+    QDateTime since; ///< when that was set
+    QStringList notified; ///< the current findings that were reported, and where
+    QVector<Silence> silences;
+};
+
+template <>
+inline constexpr auto kFields<Silence> = recordfields::all(fieldOf("finding", &Silence::finding),
+                                                           fieldOf("reason", &Silence::reason),
+                                                           fieldOf("until", &Silence::until));
+
+template <>
+inline constexpr auto kFields<CheckSchedule> = recordfields::all(
+    fieldOf("minutes", &CheckSchedule::minutes), fieldOf("since", &CheckSchedule::since),
+    fieldOf("notified", &CheckSchedule::notified), fieldOf("silences", &CheckSchedule::silences));
+
 struct SavedCluster {
     QString id; ///< its file name; survives renaming
     QString name;
     QVector<Node> nodes;
     ShellPrivileges privileges = ShellPrivileges::SudoIfPasswordless;
-    ClusterSnapshot baseline; ///< the last known value of every setting; no time until a node was diagnosed
+    ClusterSnapshot
+        lastKnown; ///< the value of every setting, healthy or not; no time until a node was diagnosed
     QVector<ClusterCheck> history; ///< newest first, without settings
+    ChangeMarks marks = {};
+    CheckSchedule schedule = {};
 
-    /// Compares `check` with the baseline, adds it to the history and advances the baseline.
-    void addCheck(ClusterCheck check);
+    /// Compares `check` with the last known values, adds it to the history and updates them. `isRoutine`
+    /// tells the changes that the history leaves out.
+    void addCheck(ClusterCheck check, const std::function<bool(const ObjectChange &)> &isRoutine = {});
 };
 
 struct ClusterList {
@@ -50,6 +80,7 @@ public:
     /// Rereads, changes and writes it under the lock, so that no other process's change is lost.
     Result<SavedCluster> update(const QString &id, const std::function<void(SavedCluster &)> &change);
     Result<void> remove(const QString &id);
+    SnapshotStore snapshots(const QString &id) const;
 
 signals:
     void changed(); ///< through this object

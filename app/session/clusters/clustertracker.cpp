@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "session/clusters/clustertracker.h"
 
+#include "core/lists.h"
 #include "overview/overview.h"
 #include "report/summary/headline.h"
+#include "session/clusters/schedule.h"
 #include "session/fixing/sametarget.h"
 #include "session/investigation.h"
+#include "state/references.h"
 
 #include <algorithm>
 
@@ -24,13 +27,14 @@ bool isRepeatedCheck(const ClusterCheck &earlier, const ClusterCheck &later)
 
 } // namespace
 
-ClusterTracker::ClusterTracker(const Investigation &investigation, ClusterStore &store, QObject *parent)
+ClusterTracker::ClusterTracker(Investigation &investigation, ClusterStore &store, QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
       m_store(store)
 {
     connect(&investigation, &Investigation::caseReplaced, this, [this] {
         m_isUnrecorded = false;
+        m_isBaselineChosen = false;
         m_duplicates.clear();
         follow({});
     });
@@ -41,15 +45,65 @@ ClusterTracker::ClusterTracker(const Investigation &investigation, ClusterStore 
             [this](const SkippedHost &host) { m_duplicates << host.name; });
     connect(&investigation, &Investigation::diagnosisChanged, this, &ClusterTracker::recordIfComplete);
     connect(&investigation, &Investigation::nodesChanged, this, &ClusterTracker::changed);
+    // An earlier check of this case may have become the baseline. follow() has reported an unusable one.
+    connect(&investigation, &Investigation::collectingChanged, this, [this](bool isCollecting) {
+        if (isCollecting && !m_cluster.id.isEmpty() && !m_isBaselineChosen) {
+            std::ignore = compareWith(QDateTime());
+        }
+    });
+    connect(&investigation, &Investigation::changesMarked, this, [this] {
+        const auto keep = [this](SavedCluster &cluster) {
+            cluster.marks = m_investigation.currentCase().baseline.marks;
+        };
+        if (const auto kept = m_cluster.id.isEmpty() ? SavedCluster() : m_store.update(m_cluster.id, keep);
+            !kept) {
+            emit failed(kept.error());
+        }
+    });
     connect(&store, &ClusterStore::changed, this, &ClusterTracker::reload);
 }
 
 void ClusterTracker::follow(const SavedCluster &cluster)
 {
     m_cluster = cluster;
-    m_baseline = cluster.baseline;
+    m_previousState = cluster.lastKnown;
     m_lastCheck.reset();
+    if (const auto read =
+            cluster.id.isEmpty() || m_isBaselineChosen ? Result<void>() : compareWith(QDateTime());
+        !read) {
+        emit failed(read.error());
+    }
     emit changed();
+}
+
+QVector<ClusterCheck> ClusterTracker::comparableChecks() const
+{
+    const QVector<QDateTime> kept =
+        m_cluster.id.isEmpty() ? QVector<QDateTime>() : m_store.snapshots(m_cluster.id).checks();
+    QVector<ClusterCheck> checks = m_cluster.history;
+    checks.removeIf([&](const ClusterCheck &each) {
+        return !kept.contains(each.snapshot.time)
+            || (m_lastCheck && m_lastCheck->snapshot.time == each.snapshot.time);
+    });
+    return checks;
+}
+
+Result<void> ClusterTracker::compareWith(const QDateTime &check)
+{
+    const SnapshotStore snapshots = m_store.snapshots(m_cluster.id);
+    const auto read = m_cluster.id.isEmpty() ? ClusterSnapshot()
+        : check.isValid()                    ? snapshots.ofCheck(check)
+                                             : snapshots.baseline();
+    m_isBaselineChosen = read && check.isValid();
+    const ClusterSnapshot snapshot = read.value_or(ClusterSnapshot());
+    m_investigation.setBaseline({snapshot, snapshot.time.isValid() && !check.isValid(), m_cluster.marks});
+    return read.map([](const ClusterSnapshot &) {});
+}
+
+void ClusterTracker::compareWith(const ClusterSnapshot &snapshot)
+{
+    m_isBaselineChosen = true;
+    m_investigation.setBaseline({snapshot, false, m_investigation.currentCase().baseline.marks});
 }
 
 void ClusterTracker::reload()
@@ -65,9 +119,9 @@ void ClusterTracker::reload()
     }
 }
 
-std::optional<ClusterSnapshot> ClusterTracker::baseline() const
+std::optional<ClusterSnapshot> ClusterTracker::previousState() const
 {
-    return m_baseline.time.isValid() ? std::optional(m_baseline) : std::nullopt;
+    return m_previousState.time.isValid() ? std::optional(m_previousState) : std::nullopt;
 }
 
 QVector<Node> ClusterTracker::caseNodes() const
@@ -115,6 +169,39 @@ Result<void> ClusterTracker::save(const QString &name, ShellPrivileges privilege
     });
 }
 
+/// A cluster that looks healthy right after a change may only not have failed yet.
+Result<void> ClusterTracker::keepSnapshot(const ClusterCheck &check, SavedCluster &cluster) const
+{
+    constexpr int kSettlingSeconds = 5 * 60;
+    const SnapshotStore snapshots = m_store.snapshots(cluster.id);
+    const ClusterSnapshot baseline = snapshots.baseline().value_or(ClusterSnapshot());
+    const Case &checked = m_investigation.currentCase();
+    const auto isRecent = [&](const QDateTime &time) {
+        return time.isValid() && time.secsTo(check.snapshot.time) < kSettlingSeconds;
+    };
+    const auto isRecentFix = [&](const FixRunRecord &run) {
+        return !run.events.isEmpty() && isRecent(run.events.last().at);
+    };
+    // The changes of this case must be those since the stored baseline.
+    const bool isComparable = !baseline.time.isValid() || checked.baseline.snapshot.time == baseline.time;
+    if (!isComparable || !becomesBaseline(check, baseline)
+        || std::ranges::any_of(checked.fixRuns, isRecentFix)) {
+        return check.hasData ? snapshots.addCheck(check.snapshot) : Result<void>();
+    }
+    QVector<AssessedChange> pending = m_investigation.diagnosis().stateChanges.all;
+    pending.removeIf([&](const AssessedChange &each) {
+        const bool isUnread =
+            each.tookEffect.isValid() && (each.tookEffect < baseline.time || each.tookEffect < each.modified);
+        return each.reference != ChangeReference::Baseline
+            || !(each.relevance == Relevance::Pending || isUnread || isRecent(each.modified)
+                 || isRecent(each.tookEffect));
+    });
+    cluster.marks.ruledOut.clear();
+    return snapshots.addCheck(check.snapshot).and_then([&] {
+        return snapshots.setBaseline(advancedBaseline(baseline, check.snapshot, pending));
+    });
+}
+
 void ClusterTracker::recordIfComplete()
 {
     if (!m_isUnrecorded || m_cluster.id.isEmpty() || m_investigation.isBusy()) {
@@ -140,22 +227,31 @@ void ClusterTracker::recordIfComplete()
     if (!check.hasData || !check.snapshot.time.isValid()) {
         check.snapshot.time = QDateTime::currentDateTimeUtc();
     }
+    const auto isRoutine = [&](const ObjectChange &change) {
+        const StateItem *item = findBy(input.knowledge.state(), change.item, &StateItem::id);
+        return item && describesChange(item->routine, change);
+    };
+    Result<void> kept;
     const auto recorded = m_store.update(m_cluster.id, [&](SavedCluster &cluster) {
-        const ClusterSnapshot previous = cluster.baseline;
+        kept = keepSnapshot(check, cluster);
+        const ClusterSnapshot previous = cluster.lastKnown;
         const bool followsOwnCheck = m_lastCheck && !cluster.history.isEmpty()
             && cluster.history.first().snapshot.time.secsTo(m_lastCheck->snapshot.time) == 0;
-        cluster.addCheck(check);
+        cluster.addCheck(check, isRoutine);
+        forgetResolvedFindings(cluster);
         if (followsOwnCheck && isRepeatedCheck(*m_lastCheck, cluster.history.first())) {
             const ClusterCheck repeated = cluster.history.takeFirst();
             cluster.history.first().snapshot = repeated.snapshot;
+            cluster.history.first().findings = repeated.findings;
         } else {
-            m_baseline = previous;
+            m_previousState = previous;
         }
     });
     if (recorded) {
         m_lastCheck = recorded->history.first();
-    } else {
-        emit failed(recorded.error());
+    }
+    if (!recorded || !kept) {
+        emit failed(recorded ? kept.error() : recorded.error());
     }
 }
 

@@ -17,6 +17,7 @@
 #include "report/summary/incident.h"
 #include "session/fixing/plandraft.h"
 #include "session/fixing/preconditioncheck.h"
+#include "session/fixing/reverttrial.h"
 #include "session/fixing/sametarget.h"
 
 #include <QRegularExpression>
@@ -177,6 +178,9 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix, const La
         parts.append(draftOf(cause, *complete, *record, m_investigation.diagnosis()));
     }
     Plan &first = parts.first();
+    for (const Fix &part : cause.partsOf(fix)) {
+        (first.fix.reverts += part.reverts).removeDuplicates();
+    }
     first.secret = secretAnswer(fix.options, answers);
     predictOutcome(first, findingsClearedBy(fix, cause, m_investigation.diagnosis().causes),
                    m_investigation.diagnosis());
@@ -409,6 +413,10 @@ void FixRunner::prepareRun(Journal journal)
     connect(transaction, &Transaction::verified, this, &FixRunner::verified);
     connect(transaction, &Transaction::finished, this, [this](const FixRunResult &how) {
         keepTranscript();
+        if (const Fix &fix = m_journal->fixRun().plan.fix; !fix.reverts.isEmpty() && how.trouble
+            && how.trouble->trouble == FixErrorCode::VerificationFailed) {
+            ruleOut(m_investigation, fix);
+        }
         end();
         emit finished(how);
     });

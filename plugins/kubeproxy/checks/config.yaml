@@ -11,4 +11,4 @@ probes:
     privilege: root
     seconds: 8
     kilobytes: 32
-    when: kube-proxy.pod is present and not kube-proxy.healthz is 200
+    when: kube-proxy.pod is present

@@ -444,3 +444,7 @@ texts:
     ru: 'Поды kube-proxy будут пересозданы. Их правила в это время продолжают действовать.'
   - en: 'all kube-proxy pods are ready, and do not restart'
     ru: 'все поды kube-proxy готовы и не перезапускаются'
+  - en: 'Undo the change, and keep the other settings.'
+    ru: 'Отменить изменение, сохранив остальные настройки.'
+  - en: 'Revert the change to the kube-proxy ConfigMap'
+    ru: 'Отменить изменение в ConfigMap kube-proxy'

@@ -23,6 +23,7 @@
 #include "pluginhost/pluginhost.h"
 #include "sdk/lines.h"
 #include "state/configfile.h"
+#include "state/revertedtext.h"
 #include "support/casefixture.h"
 #include "support/kubeadm.h"
 #include "support/sourcetree.h"
@@ -308,7 +309,10 @@ FuzzTarget configFiles()
 {
     const auto split = [](const QByteArray &text) {
         for (const char *name : {"config.yaml", "config.toml", "kubelet.service"}) {
-            settingsOfFile(QLatin1String(name), text);
+            const TextFormat format = formatOfFile(QLatin1String(name), text);
+            const QVector<FileSetting> settings = settingsOfText(format, text).value_or(FileSettings()).all;
+            std::ignore = withSettingsReverted(text, text.first(text.size() / 2), format,
+                                               {settings.value(settings.size() - 1).name});
         }
     };
     return {"config-files",

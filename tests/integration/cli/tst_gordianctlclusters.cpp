@@ -4,6 +4,7 @@
 #include "support/sshdfixture.h"
 
 #include <QJsonDocument>
+#include <QProcess>
 #include <QTest>
 
 namespace tst_gordianctlclusters {
@@ -13,6 +14,7 @@ class TestGordianctlClusters : public QObject {
 
 private slots:
     void savesChecksAndRemoves();
+    void aFindingReachesTheWebhookOnce();
     void rejectsMisuse_data();
     void rejectsMisuse();
 };
@@ -48,6 +50,42 @@ void TestGordianctlClusters::savesChecksAndRemoves()
     QVERIFY(run(QStringLiteral("clusters history prod --lang ru")).out.contains("Первая проверка"));
     QCOMPARE(run(QStringLiteral("clusters remove prod")).code, 0);
     QVERIFY(run(QStringLiteral("diagnose") + options).reportsError("no saved cluster named prod"));
+}
+
+void TestGordianctlClusters::aFindingReachesTheWebhookOnce()
+{
+    // Prints its port and each request, and refuses the first one.
+    QProcess server;
+    server.start(QStringLiteral("python3"), {QStringLiteral("-uc"), QStringLiteral(R"(
+import http.server as h
+codes = [200, 200, 500]
+class Hook(h.BaseHTTPRequestHandler):
+    def do_POST(self):
+        print(self.rfile.read(int(self.headers["Content-Length"])).decode())
+        self.send_response(codes.pop())
+        self.end_headers()
+server = h.HTTPServer(("127.0.0.1", 0), Hook)
+print(server.server_port)
+server.serve_forever())")});
+    const auto stop = qScopeGuard([&] {
+        server.kill();
+        server.waitForFinished();
+    });
+    QTRY_VERIFY(server.canReadLine());
+    const Gordianctl cli;
+    cli.write(QStringLiteral("hook"), "http://127.0.0.1:" + server.readLine().trimmed() + "/PLANTED");
+    const auto run = [&](const QString &line) { return cli.run(line.split(u' ')); };
+    const QString check = QStringLiteral("clusters check --webhook-file ") + cli.path(QStringLiteral("hook"));
+    QCOMPARE(run(QStringLiteral("clusters add prod root@127.0.0.1:1")).code, 0);
+    QVERIFY2(run(check).out.isEmpty(), "it has no schedule");
+    QCOMPARE(run(QStringLiteral("clusters schedule prod --every 6h")).code, 0);
+    const RunResult refused = run(check);
+    QVERIFY2(refused.code == 1 && refused.out.contains("New: ") && !refused.err.contains("PLANTED"),
+             refused.all());
+    QCOMPARE(run(check).code, 0); // no check is due, but the delivery is
+    QCOMPARE(run(check + QStringLiteral(" prod")).code, 2);
+    server.waitForReadyRead(1000);
+    QCOMPARE(server.readAll().count("gordian.findings/1"), 2);
 }
 
 void TestGordianctlClusters::rejectsMisuse_data()

@@ -181,9 +181,9 @@ void TestHome::demoCardOffersTheHealthyCluster()
         clusterCheckOf({aged, demo.diagnosis(), demo.knowledge()}, check.snapshot, {});
     QCOMPARE(partial.health, Health::Unknown);
     SavedCluster expiring;
-    expiring.baseline.certificateExpiry = check.snapshot.time.addDays(5);
+    expiring.lastKnown.certificateExpiry = check.snapshot.time.addDays(5);
     expiring.addCheck(partial);
-    QCOMPARE(expiring.baseline.certificateExpiry, check.snapshot.time.addDays(5));
+    QCOMPARE(expiring.lastKnown.certificateExpiry, check.snapshot.time.addDays(5));
 
     // A real host replaces the demo, and Connect needs no text once it is listed.
     window().addLines(QStringLiteral("lab@127.0.0.1:2"));
@@ -205,7 +205,7 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     QVERIFY(isShown("clusterDialogError"));
     picture(QStringLiteral("save"));
     enterName(QStringLiteral("lab"));
-    QVERIFY(!isShown("saveClusterButton") && !tracker.baseline());
+    QVERIFY(!isShown("saveClusterButton") && !tracker.previousState());
     QTRY_VERIFY(m_harness->find<QWidget>("clusterButton")->accessibleName().contains(u"lab"));
     window().goTo(Page::Connect);
     QCOMPARE(cell(0, ClusterRow::Changes), QStringLiteral("First check"));
@@ -216,11 +216,11 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     }
     picture(QStringLiteral("saved"));
 
-    const ClusterSnapshot first = store().find(QStringLiteral("lab")).value().baseline;
+    const ClusterSnapshot first = store().find(QStringLiteral("lab")).value().lastKnown;
     pressInTable(Qt::Key_Return);
     QCOMPARE(m_harness->investigation->currentCase().title, QStringLiteral("lab"));
     EVENTUALLY(tracker.lastCheck() && window().page() == Page::Findings);
-    QVERIFY(tracker.baseline() == first);
+    QVERIFY(tracker.previousState() == first);
     QCOMPARE(tracker.lastCheck()->changeCount, 0);
 
     // Neither a poll nor a node that was never saved adds to the history.

@@ -4,7 +4,8 @@
 // The overview of the healthy demo, and of that case with edited output, through the real packs and engine.
 
 #include "casefile/casestore.h"
-#include "casefile/recordjson.h"
+#include "casefile/snapshotrecords.h"
+#include "core/json.h"
 #include "core/lists.h"
 #include "demo/healthydemo.h"
 #include "diagnose/diagnose.h"
@@ -189,7 +190,7 @@ void TestOverview::findsChangesSinceBaseline()
         "kubelet maxPods:  → 150 on w2"_s);
     QVERIFY(changesBetween(healthyDemoBaseline(), now).last().object
             == (ObjectRef{ObjectKind::Setting, u"maxPods"_s, u"/var/lib/kubelet/config.yaml"_s}));
-    QCOMPARE(JsonOf<ClusterSnapshot>::read(JsonOf<ClusterSnapshot>::write(now)), now);
+    QCOMPARE(snapshotFromJson(snapshotToJson(now)), now);
 }
 
 void TestOverview::findsAnEdit_data()
@@ -218,7 +219,7 @@ void TestOverview::findsAnEdit_data()
     row("a unit", "kubelet.unit-files", "Restart=always", "Restart=no",
         "kubelet.service Service.Restart: always → no on cp1");
     row("a firewall rule", "firewall.rules", "COMMIT", "[7:9] -A INPUT -j DROP\nCOMMIT",
-        "iptables -A INPUT -j DROP:  → present on cp1");
+        "iptables -t mangle -A INPUT -j DROP:  → present on cp1");
     row("a rule of kube-proxy", "firewall.rules", "COMMIT", "[7:9] -A KUBE-SERVICES -j DROP\nCOMMIT", "");
     row("a repeated flag", "static-pods.manifests", "- --secure-port=6443",
         "- --secure-port=1\n    - --secure-port=6443", "kube-apiserver --secure-port: 6443 → 1, 6443 on cp1");
@@ -268,13 +269,13 @@ void TestOverview::aSmallFileStaysSmall()
     for (int i = 0; i < 10'000; ++i) {
         keys += 'k' + QByteArray::number(i) + " = 1\n";
     }
-    QVERIFY(
-        !settingsOfFile(u"a.yaml"_s, "a: &a " + word + "\nb: [" + QByteArray("*a, ").repeated(10'000) + "c]")
-             .value()
-             .isComplete);
-    QVERIFY(!settingsOfFile(u"a.conf"_s, '[' + word + "]\n" + keys).value().isComplete);
-    QVERIFY(!settingsOfFile(u"a.toml"_s, '[' + word + "]\n" + keys).value().isComplete);
-    QVERIFY(!settingsOfFile(u"a.toml"_s, QByteArray("a.").repeated(60'000) + "a = 1"));
+    QVERIFY(!settingsOfText(TextFormat::Yaml,
+                            "a: &a " + word + "\nb: [" + QByteArray("*a, ").repeated(10'000) + "c]")
+                 .value()
+                 .isComplete);
+    QVERIFY(!settingsOfText(TextFormat::Lines, '[' + word + "]\n" + keys).value().isComplete);
+    QVERIFY(!settingsOfText(TextFormat::Toml, '[' + word + "]\n" + keys).value().isComplete);
+    QVERIFY(!settingsOfText(TextFormat::Toml, QByteArray("a.").repeated(60'000) + "a = 1"));
 }
 
 void TestOverview::driftPointsToItsLine()
@@ -305,7 +306,7 @@ void TestOverview::snapshotHasNoSecrets()
     edit(W1, u"kubelet.config"_s, "cgroupDriver",
          "password: swordfish\nstaticPodURL: https://user:swordfish@example.com\npodsPerCore: "
          "7\ncgroupDriver");
-    const QByteArray json = indentedJson(JsonOf<ClusterSnapshot>::write(overview().snapshot));
+    const QByteArray json = indentedJson(snapshotToJson(overview().snapshot));
     QVERIFY(json.contains("podsPerCore"));
     QVERIFY(!json.contains("swordfish"));
 }

@@ -3,8 +3,8 @@
 
 // Change ticket details appear in every report format and survive reopening the case.
 
-#include "casefile/casedatabase.h"
 #include "casefile/casestore.h"
+#include "casefile/database/casedatabase.h"
 #include "report/report.h"
 #include "report/summary/fixruntranscript.h"
 #include "support/samplecase.h"

@@ -118,7 +118,7 @@ void TestClusterStore::corruptFileIsReportedAndKept_data()
     QTest::addColumn<QByteArray>("from");
     QTest::addColumn<QByteArray>("to");
     QTest::newRow("not JSON") << QByteArray("}") << QByteArray();
-    QTest::newRow("newer") << QByteArray("format\":2") << QByteArray("format\":3");
+    QTest::newRow("newer") << QByteArray("format\":3") << QByteArray("format\":4");
     QTest::newRow("local node") << QByteArray("\"ssh\"") << QByteArray("\"local\"");
     QTest::newRow("mistyped health") << QByteArray("health\":0") << QByteArray("health\":null");
     QTest::newRow("invalid health") << QByteArray("health\":0") << QByteArray("health\":9");
@@ -187,7 +187,7 @@ void TestClusterStore::olderFormatKeepsItsHistory()
 {
     QVERIFY(record(checkWith(QStringLiteral("6.1"))));
     const QByteArray older = stored()
-                                 .replace("format\":2", "format\":1")
+                                 .replace("format\":3", "format\":1")
                                  .replace("\"groups\"", "\"settings\"")
                                  .replace("\"id\":\"w1\"", "\"completeGroups\":[],\"id\":\"w1\"");
     QVERIFY(writeFile(path(), older, OverwritePolicy::Anything));

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "report/summary/comparison.h"
+#include "report/changes/comparison.h"
 
 #include "core/overallhealth.h"
 #include "report/formats/jsonvalues.h"
@@ -94,7 +94,7 @@ CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &late
         }
     }
     found.isComplete = found.settings.unmatchedNodes.isEmpty() && found.unverified.isEmpty()
-        && !before.hasGaps && !after.hasGaps;
+        && !found.settings.isCut && !before.hasGaps && !after.hasGaps;
     return found;
 }
 
@@ -130,7 +130,7 @@ DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases
     };
     QStringList changes;
     for (const ObjectChange &each : found.settings.unexpected) {
-        const ClusterChange text = describeSettingChange(each.label, each.nodes, each.before, each.after);
+        const ClusterChange text = describeSettingChange(each);
         changes << u"%1: %2"_s.arg(text.subject.in(phrases.language()), text.detail.in(phrases.language()));
     }
     addList(QT_TRANSLATE_NOOP("report", "New failures"), found.appeared);

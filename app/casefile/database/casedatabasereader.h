@@ -5,7 +5,7 @@
 // Reads a case from its database, with limits so that an untrusted file cannot exhaust memory. Same thread as
 // the database.
 
-#include "casefile/casedatabase.h"
+#include "casefile/database/casedatabase.h"
 #include "core/case.h"
 
 namespace gordian {

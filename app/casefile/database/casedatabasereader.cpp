@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "casefile/casedatabasereader.h"
+#include "casefile/database/casedatabasereader.h"
 
 #include "casefile/casebudget.h"
 #include "casefile/caserecords.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "casefile/caselock.h"
+#include "casefile/database/caselock.h"
 
 #include <QDir>
 #include <QFileInfo>

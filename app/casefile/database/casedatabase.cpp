@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "casefile/casedatabase.h"
+#include "casefile/database/casedatabase.h"
 
 #include "core/lists.h"
 #include "core/privatefile.h"

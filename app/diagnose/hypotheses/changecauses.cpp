@@ -1,0 +1,340 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/hypotheses/changecauses.h"
+
+#include "core/lists.h"
+#include "core/vertexstate.h"
+#include "diagnose/fixes.h"
+#include "diagnose/grading/causalchain.h"
+#include "diagnose/hypotheses/changesuspects.h"
+#include "diagnose/revertfix.h"
+#include "state/references.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype kMaxListed = 2000;
+constexpr qsizetype kFewDifferences = 4;
+
+using Changed = QVector<AssessedChange *>;
+
+/// A node that only suffers from another's failure can still stand for a healthy one.
+ClusterState stateOfCluster(RuleEvaluator &eval, const Impact &impact, const QVector<Fact> &facts)
+{
+    const FactStore &store = eval.facts();
+    ClusterState state = readClusterState(store.investigated(), facts, store.knowledge());
+    for (NodeState &node : state.nodes) {
+        const QString &id = node.snapshot.id;
+        const bool fails = std::ranges::any_of(impact.symptomsOn(id), [&](const Symptom *each) {
+            return each->isFailure() && !each->isClusterWide
+                && (each->isDown() || !impact.isSecondary(*each));
+        });
+        node.snapshot.health = fails ? Health::Failed
+            : store.isQueried(id)    ? Health::Healthy
+                                     : Health::Unknown;
+        if (node.role == NodeRole::Unknown && !node.snapshot.groups.isEmpty()) {
+            node.role = servesApi(eval, id) ? NodeRole::ControlPlane : NodeRole::Worker;
+        }
+    }
+    return state;
+}
+
+/// Rules name a setting by its last key, and a rule of the firewall without its table.
+bool pointsTo(const CauseVerdict &cause, const AssessedChange &change)
+{
+    const ObjectRef &object = cause.fault.object;
+    const QString &name = change.object.name;
+    const bool isSameName =
+        name == object.name || name.endsWith(u'.' + object.name) || name.endsWith(u' ' + object.name);
+    const bool isSameFile = object.in == change.object.in || !object.in.startsWith(u'/');
+    const auto isItsLine = [&](const Evidence &each) {
+        return change.reference == ChangeReference::Baseline && !change.after.isEmpty()
+            && !change.node.isEmpty() && each.source == change.source;
+    };
+    return (!object.name.isEmpty() && isSameName && isSameFile
+            && (!change.node.isEmpty() || object.in == change.object.in))
+        || (change.object.kind == ObjectKind::File && object.in == name)
+        || std::ranges::any_of(cause.proof, isItsLine);
+}
+
+bool sharesSymptom(const CauseVerdict &cause, const QVector<const Symptom *> &symptoms)
+{
+    return std::ranges::any_of(symptoms,
+                               [&](const Symptom *each) { return cause.explains.contains(each->id()); });
+}
+
+/// Without a clear citation, any change of the file may be the one.
+Changed likelyAmong(const Suspect &suspect)
+{
+    return suspect.cited == 0 || suspect.isReplacement() ? suspect.changes
+                                                         : suspect.changes.first(suspect.cited);
+}
+
+/// The changes that `cause` itself is about; empty if there are none.
+Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, bool isKnown)
+{
+    const AssessedChange &first = suspect.first();
+    if (!first.node.isEmpty() && !cause.node.isEmpty() && cause.node != first.node) {
+        return {};
+    }
+    const Fault &fault = cause.fault;
+    // A change that the error names says more than a guess from the same error, and takes its place.
+    const bool isGuess = !isKnown && cause.confidence != Confidence::Confirmed && suspect.isSinceBaseline();
+    const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
+    // Without a baseline, `related` may only list how a recently modified file differs from the defaults.
+    const QString related = suspect.isSinceBaseline() ? fault.related : QString();
+    const QString words = QStringList{fault.object.name, fault.actual, related, fault.error}.join(u' ');
+    Changed found = suspect.changes;
+    found.removeIf([&](const AssessedChange *each) {
+        return !pointsTo(cause, *each) && !(isLinked && mentionOf(*each, words) == Mention::Strong);
+    });
+    const bool isItsFile = !first.file().isEmpty()
+        && (fault.object.name == first.file() || (first.node.isEmpty() && fault.object.in == first.file()));
+    if (suspect.isSinceBaseline()
+        && ((found.isEmpty() && isItsFile) || (!found.isEmpty() && suspect.isReplacement()))) {
+        for (AssessedChange *each : likelyAmong(suspect)) {
+            found += found.contains(each) ? Changed() : Changed{each};
+        }
+    }
+    return found;
+}
+
+/// The ID of the error pattern that has the words.
+QString formOf(const Suspect &suspect, const AssessedChange &change)
+{
+    if (change.after == kInvalid) {
+        return u"change-broke-syntax"_s;
+    }
+    if (!suspect.isSinceBaseline()) {
+        return change.before.isEmpty() ? u"change-extra"_s
+            : change.after.isEmpty()   ? u"change-lacking"_s
+                                       : u"change-differs"_s;
+    }
+    if (suspect.isReplacement()) {
+        return u"change-replaced"_s;
+    }
+    if (change.before.isEmpty() || change.after.isEmpty()) {
+        const bool hasValue = change.before != kPresent && change.after != kPresent;
+        return (change.before.isEmpty() ? u"change-added"_s : u"change-removed"_s)
+            + (hasValue ? u"-value"_s : QString());
+    }
+    return u"change-of-value"_s;
+}
+
+class ChangeCauses {
+public:
+    ChangeCauses(RuleEvaluator &eval, const Impact &impact, Diagnosis &diagnosis)
+        : m_eval(eval),
+          m_impact(impact),
+          m_causes(diagnosis.causes)
+    {
+    }
+    void run(const QVector<Suspect> &suspects);
+
+private:
+    bool isKnown(const CauseVerdict &cause) const { return m_eval.facts().knowledge().cause(cause.id); }
+    CauseVerdict verdictOf(const Suspect &suspect, const Changed &changes) const;
+    void attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const;
+    bool outweighs(const Suspect &suspect, const CauseVerdict &cause) const;
+    bool deservesCause(const Suspect &suspect) const;
+    void state(const Suspect &suspect);
+
+    RuleEvaluator &m_eval;
+    const Impact &m_impact;
+    QVector<CauseVerdict> &m_causes;
+};
+
+CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &changes) const
+{
+    const AssessedChange &change = *changes.first();
+    const KnowledgeBase &knowledge = m_eval.facts().knowledge();
+    CauseVerdict verdict;
+    verdict.id = directionOf(change) + u'.' + change.item;
+    verdict.node = change.node;
+    verdict.component = suspect.reader.isEmpty() ? knowledge.components().first().id : suspect.reader;
+    verdict.confidence = Confidence::Likely;
+    verdict.fault = {change.object,
+                     change.after.isEmpty() ? QString(kMissing) : change.after,
+                     change.before.isEmpty() ? QString(kMissing) : change.before,
+                     change.referenceName,
+                     {},
+                     {}};
+    const auto fill = [&](LocalizedText text) {
+        for (QString &sentence : text.byLanguage) {
+            sentence = change.node.isEmpty() ? sentence.remove(u" ({node})"_s) : sentence;
+        }
+        text.values = {{u"object"_s, change.label},
+                       {u"name"_s, change.file()},
+                       {u"actual"_s, change.after},
+                       {u"expected"_s, change.before},
+                       {u"related"_s, change.referenceName},
+                       {u"count"_s, QString::number(changes.size())},
+                       {u"component"_s, knowledge.component(verdict.component)->name.in({})},
+                       {u"node"_s, m_eval.textRenderer().nodeName(change.node)}};
+        return text;
+    };
+    if (const ErrorPattern *words =
+            findBy(knowledge.errorPatterns(), formOf(suspect, change), &ErrorPattern::id)) {
+        verdict.title = verdict.sentence = fill(words->title);
+        verdict.why = fill(words->why);
+        verdict.steps = mapped(words->steps, [&](const FixStep &each) {
+            return FixStep{fill(each.text), {}, {}};
+        });
+        verdict.sources = words->sources;
+    }
+    for (AssessedChange *each : changes) {
+        each->relevance = Relevance::Cause;
+        verdict.changes << each->id;
+        if (!each->source.isNull() && verdict.proof.size() < kFewDifferences && !each->after.isEmpty()) {
+            verdict.proof << m_eval.textRenderer().evidence(each->source);
+            if (each->node.isEmpty()) {
+                verdict.proof.last().lines = {each->object.name + u": "_s + each->after};
+            }
+        }
+    }
+    verdict.fixes = revertFixes(m_eval, verdict, *suspect.item, changes);
+    return verdict;
+}
+
+/// The fix of a known cause has been tested for it, but knows nothing else that a replaced file has lost.
+void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const
+{
+    const CauseVerdict revert = verdictOf(suspect, changes);
+    const bool asks = !cause.fixes.isEmpty()
+        && std::ranges::any_of(cause.fixes.first().options,
+                               [](const FixOption &each) { return each.value.isEmpty(); });
+    const bool comesFirst = suspect.isSinceBaseline() && (asks || !isKnown(cause) || suspect.isReplacement());
+    cause.fixes = comesFirst ? revert.fixes + cause.fixes : cause.fixes + revert.fixes;
+    cause.changes = revert.changes;
+}
+
+/// A rule that has found its fault knows more than a change that no error names.
+bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) const
+{
+    const bool isCited = suspect.mention == Mention::Strong;
+    return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isSinceBaseline()
+        && (isCited || (!isKnown(cause) && !suspect.direct.isEmpty()));
+}
+
+bool ChangeCauses::deservesCause(const Suspect &suspect) const
+{
+    const bool isCited = suspect.mention == Mention::Strong;
+    const bool isOwn = std::ranges::any_of(suspect.direct, &Symptom::isDown);
+    // Nodes differ from each other, and from old copies, for many harmless reasons.
+    const bool isOddOne = suspect.first().reference == ChangeReference::Peers && isOwn
+        && suspect.changes.size() <= kFewDifferences;
+    if (!isCited && (suspect.isHarmlessElsewhere || (!suspect.isSinceBaseline() && !isOddOne))) {
+        return false;
+    }
+    const auto stands = [&](const CauseVerdict &each) {
+        return isStatedCause(each) && !outweighs(suspect, each);
+    };
+    const bool isOnlyAnswer = std::ranges::none_of(m_causes, stands);
+    return std::ranges::any_of(suspect.explained, [&](const Symptom *symptom) {
+        const bool isDirect = suspect.direct.contains(symptom);
+        const bool isOfTenant = m_eval.facts().knowledge().component(symptom->finding.component)->tenant;
+        const auto explainsIt = [&](const CauseVerdict &each) {
+            // The same change on another node is a cause of its own, so that one revert has both.
+            const bool isTwin = each.fault.object == suspect.first().object
+                && each.node != suspect.first().node && !each.changes.isEmpty() && isDirect;
+            return stands(each) && !isTwin && each.explains.contains(symptom->id());
+        };
+        // While the reader works and no error names the change, a line in another log is too little.
+        const bool isOutage = !isOfTenant && symptom->check
+            && !m_eval.facts().isLog(symptom->finding.evidence.value(0).source.probe);
+        return (isDirect || !m_impact.isSecondary(*symptom)) && (isCited || isDirect || isOutage)
+            && (isOnlyAnswer || (isDirect && (isCited || symptom->check || isOfTenant)))
+            && std::ranges::none_of(m_causes, explainsIt);
+    });
+}
+
+void ChangeCauses::state(const Suspect &suspect)
+{
+    Hypothesis result;
+    result.broken = suspect.broken;
+    result.verdict = verdictOf(suspect, likelyAmong(suspect));
+    CauseVerdict &verdict = result.verdict;
+    const auto *withError =
+        findIf(suspect.direct, [](const Symptom *each) { return each->error.has_value(); });
+    result.symptom = withError ? *withError : suspect.direct.value(0, suspect.explained.first());
+    if (result.symptom->error) {
+        verdict.fault.error = shortenMessage(result.symptom->error->line.record.message);
+    }
+    verdict.proof += !suspect.first().citation.lines.isEmpty() ? QVector{suspect.first().citation}
+        : result.symptom->error && !result.symptom->isOfObjects()
+        ? QVector{m_eval.textRenderer().evidence(result.symptom->error->line.source)}
+        : result.symptom->finding.evidence.mid(0, 1);
+    verdict.chain = causalChain(result, suspect.explained, m_impact);
+    for (const EvaluatedCheck *each : m_eval.all()) {
+        if (findBy(suspect.explained, findingKey(each->finding), &Symptom::id)) {
+            verdict.explains << findingKey(each->finding);
+        }
+    }
+    const auto yields = [&](const CauseVerdict &each) {
+        return !isStatedCause(each) || (outweighs(suspect, each) && sharesSymptom(each, suspect.explained));
+    };
+    const auto place = std::ranges::find_if(m_causes, yields) - m_causes.begin();
+    // One fault never gives two causes: what was only traced from the same failure becomes a guess.
+    for (CauseVerdict &each : m_causes) {
+        if (isStatedCause(each) && yields(each)) {
+            each.confidence = Confidence::Possible;
+            each.supports = std::exchange(each.proof, {}) + each.supports;
+            each.fixes.clear();
+            each.chain.clear();
+            each.isRecoveryNext = false;
+        }
+    }
+    m_causes.insert(place, verdict);
+    std::ranges::stable_partition(
+        m_causes, [](const CauseVerdict &each) { return each.confidence != Confidence::Possible; });
+    m_causes.first().outrankedBy = Precedence::None;
+}
+
+void ChangeCauses::run(const QVector<Suspect> &suspects)
+{
+    for (CauseVerdict &cause : m_causes) {
+        for (const Suspect &suspect : isStatedCause(cause) ? suspects : QVector<Suspect>()) {
+            if (const Changed changes = changesBehind(cause, suspect, isKnown(cause)); !changes.isEmpty()) {
+                attach(cause, suspect, changes);
+                break;
+            }
+        }
+    }
+    for (const Suspect &suspect : suspects) {
+        if (!findBy(suspect.changes, Relevance::Cause, &AssessedChange::relevance)
+            && deservesCause(suspect)) {
+            state(suspect);
+        }
+    }
+}
+
+} // namespace
+
+void addChangeCauses(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
+                     Diagnosis &diagnosis)
+{
+    ChangeAssessment &changes = diagnosis.stateChanges;
+    changes = differencesFromReferences(stateOfCluster(eval, impact, diagnosis.facts),
+                                        eval.facts().investigated().baseline, eval.facts().knowledge());
+    const QVector<Suspect> suspects = findSuspects(eval, impact, symptoms, diagnosis);
+    ChangeCauses(eval, impact, diagnosis).run(suspects);
+    QHash<QString, qsizetype> ranks;
+    for (const Suspect &suspect : suspects) {
+        for (const AssessedChange *each : suspect.changes) {
+            ranks.insert(each->id, ranks.value(each->id, ranks.size()));
+        }
+    }
+    std::ranges::stable_sort(changes.all, {}, [&](const AssessedChange &each) {
+        return std::pair(each.relevance, ranks.value(each.id, ranks.size()));
+    });
+    changes.omitted += int(std::max<qsizetype>(0, changes.all.size() - kMaxListed));
+    changes.all = changes.all.mid(0, kMaxListed);
+}
+
+} // namespace gordian

@@ -1,0 +1,291 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/hypotheses/changesuspects.h"
+
+#include "core/lists.h"
+#include "core/text/linetime.h"
+#include "core/utc.h"
+#include "diagnose/vertices.h"
+#include "state/diff.h"
+#include "state/messages.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr qsizetype kMaxEditedSettings = 12;
+constexpr qsizetype kMaxErrors = 30; // of one log
+constexpr qsizetype kMaxCited = 300; // changes of one file that are looked for in errors
+
+struct Message {
+    QString text;
+    SourceRef source;
+};
+
+bool isAbout(const FailureGroup &group, const QString &object)
+{
+    return std::ranges::any_of(group.workloads, [&](const AffectedWorkload &each) {
+        return each.subject == object || findBy(each.chain, object, &ObjectLink::object);
+    });
+}
+
+auto rankOf(const Suspect &suspect)
+{
+    return std::tuple(suspect.isSinceBaseline(), suspect.mention == Mention::Strong,
+                      !suspect.isHarmlessElsewhere, std::ranges::any_of(suspect.direct, &Symptom::isDown),
+                      !suspect.direct.isEmpty(), suspect.mention, suspect.first().modified);
+}
+
+class SuspectFinder {
+public:
+    SuspectFinder(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
+                  Diagnosis &diagnosis);
+    QVector<Suspect> run();
+
+private:
+    const FactStore &facts() const { return m_eval.facts(); }
+    QDateTime timeOf(const Fact *fact) const;
+    void addTimes(AssessedChange &change, const StateItem &item) const;
+    Suspect linked(const AssessedChange &change, const StateItem &item, const QString &reader) const;
+    std::optional<Suspect> assess(AssessedChange &change) const;
+    const QVector<Message> &newErrorsOf(const QString &node, const QString &component);
+    void addCitations(Suspect &suspect);
+
+    RuleEvaluator &m_eval;
+    const Impact &m_impact;
+    Diagnosis &m_diagnosis;
+    QVector<const Symptom *> m_failures;
+    QHash<QString, QVector<Message>> m_errors; ///< by vertex
+};
+
+SuspectFinder::SuspectFinder(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
+                             Diagnosis &diagnosis)
+    : m_eval(eval),
+      m_impact(impact),
+      m_diagnosis(diagnosis)
+{
+    // What already failed at the baseline does not follow from a later change.
+    const QStringList &earlier = facts().investigated().baseline.snapshot.failures;
+    for (const Symptom &each : symptoms) {
+        if (each.isFailure() && !earlier.contains(each.id())) {
+            m_failures.append(&each);
+        }
+    }
+}
+
+/// On the workstation's clock, like the time of the baseline.
+QDateTime SuspectFinder::timeOf(const Fact *fact) const
+{
+    const auto time = fact ? parseTimestamp(displayValue(fact->value)) : std::nullopt;
+    return time ? QDateTime::fromMSecsSinceEpoch(*time - facts().clockOffset(fact->source.node), kUtc)
+                : QDateTime();
+}
+
+void SuspectFinder::addTimes(AssessedChange &change, const StateItem &item) const
+{
+    for (const Fact *each : facts().facts(change.source.node, FactRole::FileChanged)) {
+        change.modified = each->subject == change.file() ? timeOf(each) : change.modified;
+    }
+    for (const Component &reader : facts().knowledge().components()) {
+        if (item.isReadAtStart && !reader.startedFact.isEmpty()
+            && describesChange(item.readBy.value(reader.id), change)) {
+            change.tookEffect = timeOf(facts().facts(change.node, reader.startedFact).value(0));
+        }
+    }
+}
+
+Suspect SuspectFinder::linked(const AssessedChange &change, const StateItem &item,
+                              const QString &reader) const
+{
+    Suspect suspect;
+    suspect.item = &item;
+    suspect.reader = reader;
+    for (const QString &node : change.node.isEmpty() ? facts().nodes() : QStringList{change.node}) {
+        suspect.broken << vertexId(node, reader);
+    }
+    if (m_failures.isEmpty()) {
+        return suspect;
+    }
+    const Impact::Reach &reach = m_impact.of(suspect.broken);
+    const QVector<const Symptom *> reached = m_impact.symptomsIn(reach);
+    const bool isOneWorkload = facts().knowledge().component(reader)->tenant;
+    for (const Symptom *each : m_failures) {
+        const Finding &finding = each->finding;
+        const FailureGroup *group = isOneWorkload && m_diagnosis.workloads
+            ? findBy(m_diagnosis.workloads->groups, finding.id, &FailureGroup::id)
+            : nullptr;
+        // Either end of a path can break it.
+        const bool isOnPath = each->isPath && reach.contains(vertexId(change.node, finding.component));
+        if (isOneWorkload ? !group || !isAbout(*group, change.file())
+                          : !isOnPath && !reached.contains(each)) {
+            continue;
+        }
+        suspect.explained.append(each);
+        const bool isHere = each->isPath || change.node.isEmpty() || finding.node == change.node;
+        if (isHere
+            && (finding.component == reader || (each->isPath && each->check->observes.contains(reader)))
+            && (isOneWorkload || !m_impact.isSecondary(*each))) {
+            suspect.direct.append(each);
+        }
+    }
+    return suspect;
+}
+
+std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
+{
+    const StateItem &item = *findBy(facts().knowledge().state(), change.item, &StateItem::id);
+    addTimes(change, item);
+    Suspect best;
+    best.item = &item;
+    const auto closeness = [](const Suspect &each) {
+        return std::tuple(std::ranges::any_of(each.direct, &Symptom::isDown), !each.direct.isEmpty(),
+                          !each.reader.isEmpty(), each.explained.size());
+    };
+    for (const auto &[reader, globs] : item.readBy.asKeyValueRange()) {
+        if (describesChange(globs, change)) {
+            best =
+                std::max(best, linked(change, item, reader), [&](const Suspect &one, const Suspect &other) {
+                    return closeness(one) < closeness(other);
+                });
+        }
+    }
+    change.reader = best.reader;
+    if (change.relevance != Relevance::Unrelated) {
+        return std::nullopt;
+    }
+    // A file that was modified after the start may also have been modified before it.
+    const bool isRunning = change.tookEffect.isValid() && std::ranges::none_of(best.direct, &Symptom::isDown);
+    const bool isSinceBaseline = change.reference == ChangeReference::Baseline;
+    const bool isUnread =
+        isRunning && isSinceBaseline && change.tookEffect < m_diagnosis.stateChanges.baselineTime;
+    if (isUnread
+        || (isRunning && isSinceBaseline && best.explained.isEmpty()
+            && change.modified > change.tookEffect)) {
+        change.relevance = Relevance::Pending;
+        change.tookEffect = {};
+        return std::nullopt;
+    }
+    // A difference that the healthy node already had is harmless.
+    if (!isSinceBaseline && m_diagnosis.stateChanges.baselineTime.isValid()
+        && !m_diagnosis.stateChanges.notCompared.contains(change.nodes.value(0))) {
+        return std::nullopt;
+    }
+    change.relevance = best.explained.isEmpty() ? Relevance::Unrelated : Relevance::Related;
+    best.changes = {&change};
+    return best;
+}
+
+/// Without a baseline, every error is new.
+const QVector<Message> &SuspectFinder::newErrorsOf(const QString &node, const QString &component)
+{
+    const QString vertex = vertexId(node, component);
+    const ParsedArtifact *log = facts().reading(node, facts().knowledge().component(component)->log);
+    if (m_errors.contains(vertex) || !log || !facts().isLog(log->artifact.probe)) {
+        return m_errors[vertex];
+    }
+    const NodeSnapshot *earlier = sameNodeIn(facts().investigated().baseline.snapshot,
+                                             {node, m_eval.textRenderer().nodeName(node), {}, {}});
+    QStringList known = earlier ? earlier->messages : QStringList();
+    QVector<Message> &errors = m_errors[vertex];
+    const LogTail tail = tailsOf(facts(), *log).value(0);
+    for (auto line = tail.crbegin(); line != tail.crend() && errors.size() < kMaxErrors; ++line) {
+        if (line->record.severity >= LogRecord::Severity::Error
+            && !known.contains(messageKindOf(line->text))) {
+            known.append(messageKindOf(line->text));
+            errors.append({line->record.message, line->source});
+        }
+    }
+    return errors;
+}
+
+void SuspectFinder::addCitations(Suspect &suspect)
+{
+    QVector<Message> messages;
+    for (const Symptom *each : suspect.direct + suspect.explained) {
+        const SourceRef source =
+            each->error ? each->error->line.source : each->finding.evidence.value(0).source;
+        // A tenant must not be able to direct a revert on a node.
+        if (messages.size() < kMaxErrors && (suspect.direct.contains(each) || !m_impact.isSecondary(*each))
+            && (suspect.first().node.isEmpty() || !facts().isTenantText(source))) {
+            messages.append(
+                {each->error ? each->error->line.record.message : each->finding.says.in({}), source});
+        }
+    }
+    // The log only adds to an error that names nothing, since a component logs much else as it fails.
+    const QVector<Message> logged = suspect.explained.isEmpty() || suspect.first().node.isEmpty()
+        ? QVector<Message>()
+        : newErrorsOf(suspect.first().node, suspect.reader);
+    QHash<const AssessedChange *, std::pair<Mention, bool>> mentions;
+    for (AssessedChange *change : suspect.changes.mid(0, kMaxCited)) {
+        for (qsizetype i = 0; i < messages.size() + logged.size(); ++i) {
+            const bool isSymptom = i < messages.size();
+            const Message &message = isSymptom ? messages.at(i) : logged.at(i - messages.size());
+            const std::pair found(mentionOf(*change, message.text), isSymptom);
+            if (found.first > (isSymptom ? Mention::None : Mention::Weak) && found > mentions.value(change)) {
+                mentions.insert(change, found);
+                change->citation = m_eval.textRenderer().evidence(message.source);
+            }
+        }
+    }
+    std::ranges::stable_sort(suspect.changes, std::greater(),
+                             [&](const AssessedChange *each) { return mentions.value(each); });
+    const auto best = mentions.value(suspect.changes.first());
+    suspect.mention = best.first;
+    suspect.cited = std::ranges::count(mentions, best);
+}
+
+QVector<Suspect> SuspectFinder::run()
+{
+    QVector<Suspect> suspects;
+    QHash<QString, qsizetype> places;
+    QSet<QString> harmless;
+    const auto keyOf = [](const AssessedChange &each) {
+        return QStringList{each.object.in, each.label, each.after}.join(u'\n');
+    };
+    for (AssessedChange &change : m_diagnosis.stateChanges.all) {
+        const auto suspect = assess(change);
+        if (!suspect || m_failures.isEmpty()) {
+            continue;
+        }
+        if (suspect->explained.isEmpty() && suspect->isSinceBaseline()) {
+            harmless.insert(keyOf(change));
+        }
+        const QString file = QStringList{change.node, QString::number(int(change.reference)), change.item,
+                                         change.object.in, suspect->reader}
+                                 .join(u'\n');
+        if (!change.object.in.isEmpty() && places.contains(file)) {
+            suspects[places.value(file)].changes.append(&change);
+        } else {
+            places.insert(file, suspects.size());
+            suspects.append(*suspect);
+        }
+    }
+    for (Suspect &suspect : suspects) {
+        const auto isHarmless = [&](const AssessedChange *each) { return harmless.contains(keyOf(*each)); };
+        addCitations(suspect);
+        suspect.isHarmlessElsewhere = std::ranges::all_of(suspect.changes, isHarmless);
+        if (suspect.cited == 0 && !suspect.isHarmlessElsewhere) {
+            suspect.changes.removeIf(isHarmless);
+        }
+    }
+    std::ranges::stable_sort(suspects, std::greater(), rankOf);
+    return suspects;
+}
+
+} // namespace
+
+bool Suspect::isReplacement() const
+{
+    return changes.size() > kMaxEditedSettings;
+}
+
+QVector<Suspect> findSuspects(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
+                              Diagnosis &diagnosis)
+{
+    return SuspectFinder(eval, impact, symptoms, diagnosis).run();
+}
+
+} // namespace gordian

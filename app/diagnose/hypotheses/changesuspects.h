@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+// Links each change to the failures that depend on it ("Changes" in
+// resources/docs/development/architecture.md). Values that point into the assessment and to the symptoms; the
+// RuleEvaluator's thread.
+
+#include "diagnose/grading/impact.h"
+#include "diagnose/hypotheses/citation.h"
+
+namespace gordian {
+
+/// The changes of one file or API object, or one other change.
+struct Suspect {
+    QVector<AssessedChange *> changes; ///< the one that an error names most clearly first
+    qsizetype cited = 0; ///< how many of them it names as clearly
+    Mention mention = Mention::None;
+    const StateItem *item = nullptr;
+    QString reader; ///< empty: no component reads it
+    QStringList broken; ///< the reader's vertices
+    QVector<const Symptom *> explained; ///< the failures that depend on the reader
+    QVector<const Symptom *> direct; ///< those of the reader itself
+    bool isHarmlessElsewhere = false; ///< a node on which nothing fails has the same changes
+
+    const AssessedChange &first() const { return *changes.first(); }
+    bool isSinceBaseline() const { return first().reference == ChangeReference::Baseline; }
+    /// So many settings differ that the file was not edited, but replaced.
+    bool isReplacement() const;
+};
+
+/// Sets the reader, the times and the citation of each change, and whether it is Related or Pending. Returns
+/// those that may be a cause, the most likely first.
+QVector<Suspect> findSuspects(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
+                              Diagnosis &diagnosis);
+
+} // namespace gordian

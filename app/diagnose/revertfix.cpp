@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/revertfix.h"
+
+#include "core/fixing/confinement.h"
+#include "core/lists.h"
+#include "diagnose/fixes.h"
+#include "state/apifields.h"
+#include "state/configfile.h"
+#include "state/diff.h"
+#include "state/revertedtext.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+using Changed = QVector<AssessedChange *>;
+
+/// The settings of `text` that must be kept.
+QVector<FileSetting> keptSettingsIn(const QByteArray &text, const QString &path, const StateItem &item)
+{
+    QVector<FileSetting> settings =
+        settingsOfText(formatOfFile(path, text), text).value_or(FileSettings()).all;
+    settings.removeIf([&](const FileSetting &each) {
+        return !describesChange(item.keep,
+                                {{ObjectKind::Setting, each.name, path}, {}, each.value, each.value, {}});
+    });
+    return settings;
+}
+
+RevertObstacle obstacleTo(const AssessedChange &change, const StateItem &item, const KnowledgeBase &knowledge,
+                          bool isAlone)
+{
+    const bool isNewFile = change.object.kind == ObjectKind::File && change.before.isEmpty();
+    if (describesChange(item.keep, change)
+        || (isNewFile && !keptSettingsIn(change.currentText.toUtf8(), change.file(), item).isEmpty())) {
+        return RevertObstacle::Irreversible;
+    }
+    // Another node's value, or an old copy's, may never have been right for this one. And hardening must not
+    // be undone along with other settings.
+    const bool isProtected = tableProtecting(change.object.name, knowledge.settings());
+    return (change.reference == ChangeReference::Baseline
+                ? isProtected && !isAlone && change.citation.lines.isEmpty()
+                : isProtected || change.object.in.isEmpty())
+        ? RevertObstacle::Protected
+        : RevertObstacle::None;
+}
+
+/// The words that `text` has more often than `other`.
+QStringList extraWords(const QString &text, const QString &other)
+{
+    static const QRegularExpression between(QStringLiteral(R"([\s"',]+)"));
+    QStringList words = text.split(between, Qt::SkipEmptyParts);
+    for (const QString &each : other.split(between, Qt::SkipEmptyParts)) {
+        words.removeOne(each);
+    }
+    return words;
+}
+
+/// An invalid file has no settings to choose from, so reverting it may restore or remove one that must be
+/// kept.
+bool touchesKeptSetting(const AssessedChange &file, const StateItem &item, const QByteArray &reverted)
+{
+    const QString restored = extraWords(QString::fromUtf8(reverted), file.currentText).join(u' ');
+    const auto isRestored = [&](const FileSetting &each) {
+        return restored.contains(each.value.section(u',', 0, 0));
+    };
+    const auto isKept = [&](const QString &word) {
+        const QString name = word.section(u'=', 0, 0).section(u':', 0, 0);
+        return describesChange(item.keep, {{ObjectKind::Setting, name, file.file()}, {}, word, word, {}});
+    };
+    return std::ranges::any_of(keptSettingsIn(reverted, file.file(), item), isRestored)
+        || std::ranges::any_of(extraWords(file.currentText, QString::fromUtf8(reverted)), isKept);
+}
+
+/// Empty if the reference does not have what it takes.
+QVector<Action> completed(Action action, const StateItem &item, const Changed &changes)
+{
+    const AssessedChange &first = *changes.first();
+    const QByteArray reference = first.referenceText.toUtf8();
+    const QStringList names = first.object.in.isEmpty()
+        ? QStringList()
+        : mapped(changes, [](const AssessedChange *each) { return each->object.name; });
+    if (action.kind == Action::Kind::ApiEdit && action.field.isEmpty()) {
+        return mapped(
+            fieldReverts(first.currentText, first.referenceText, names).value_or(QVector<TextChange>()),
+            [&](const TextChange &each) {
+                action.changes = {each};
+                return action;
+            });
+    }
+    if (directionOf(first) != u"changed") {
+        const bool isAdded = first.before.isEmpty();
+        const bool isPossible = action.kind == Action::Kind::Edit
+            && (isAdded || (!reference.isEmpty() && !reference.contains("withheld")));
+        action.kind = isAdded ? Action::Kind::MoveToBackup : Action::Kind::Place;
+        action.content = isAdded ? QByteArray() : reference;
+        action.changes.clear();
+        return isPossible ? QVector{action} : QVector<Action>();
+    }
+    action.format = formatOfFile(first.file(), reference);
+    action.changes = {{TextChange::Kind::Revert, names, reference, {}, {}}};
+    const auto result = withSettingsReverted(first.currentText.toUtf8(), reference, action.format, names);
+    return result && !(names.isEmpty() && touchesKeptSetting(first, item, *result)) ? QVector{action}
+                                                                                    : QVector<Action>();
+}
+
+/// A file from before an upgrade would bring back the earlier version.
+bool isFromBeforeUpgrade(const AssessedChange &change, const StateItem &item, const FactStore &facts)
+{
+    const auto isUpgraded = [&](const StateItem &version) {
+        const NodeSnapshot *earlier =
+            findBy(facts.investigated().baseline.snapshot.nodes, change.nodes.value(0), &NodeSnapshot::name);
+        const QString before =
+            earlier ? earlier->groups.value(version.id).values.value(version.name) : QString();
+        const Fact *now = facts.facts(change.node, version.fact).value(0);
+        return !version.upgradeChanges.isEmpty() && !before.isEmpty() && now
+            && displayValue(now->value) != before;
+    };
+    return directionOf(change) == u"removed" && !item.upgradeChanges.isEmpty()
+        && std::ranges::any_of(facts.knowledge().state(), isUpgraded);
+}
+
+} // namespace
+
+QVector<Fix> revertFixes(RuleEvaluator &eval, const CauseVerdict &cause, const StateItem &item,
+                         const QVector<AssessedChange *> &changes)
+{
+    Changed reverted;
+    for (AssessedChange *each : changes) {
+        each->obstacle = isFromBeforeUpgrade(*each, item, eval.facts())
+            ? RevertObstacle::Irreversible
+            : obstacleTo(*each, item, eval.facts().knowledge(), changes.size() == 1);
+        reverted += each->obstacle == RevertObstacle::None ? Changed{each} : Changed();
+    }
+    // Without the most telling change, the others would only restart the component for nothing.
+    QVector<Fix> parts = reverted.value(0) == changes.first() ? fixesForChange(eval, cause) : QVector<Fix>();
+    RevertObstacle obstacle = parts.isEmpty() ? RevertObstacle::NoFix : RevertObstacle::None;
+    for (Fix &part : parts) {
+        part.reverts = mapped(reverted, &AssessedChange::id);
+        for (const Action &action : std::exchange(part.actions, {})) {
+            const bool isRevert = action.changes.value(0).kind == TextChange::Kind::Revert;
+            const QVector<Action> actions = isRevert ? completed(action, item, reverted) : QVector{action};
+            obstacle = actions.isEmpty() ? RevertObstacle::NoContent : obstacle;
+            part.actions += actions;
+        }
+    }
+    for (AssessedChange *each : std::as_const(reverted)) {
+        each->obstacle = obstacle;
+    }
+    return obstacle == RevertObstacle::None ? parts : QVector<Fix>();
+}
+
+} // namespace gordian

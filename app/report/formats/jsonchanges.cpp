@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "report/formats/jsonchanges.h"
+
+#include "report/changes/changesummary.h"
+#include "report/document/documentparts.h"
+#include "report/formats/jsonvalues.h"
+
+namespace gordian {
+
+Json changesAsJson(const ReportContext &context)
+{
+    // In enum order.
+    constexpr std::array kRelevances{"cause", "related", "pending", "unrelated", "ruled-out"};
+    constexpr std::array kReferences{"baseline", "peers", "copy", "next-boot"};
+    const ChangeSummary summary = reportedChanges(context.words);
+    if (summary.headline.isEmpty()) {
+        return {};
+    }
+    const auto item = [&](const ReportedChange &shown) {
+        const AssessedChange &change = shown.first;
+        Json json{{"ids", shown.ids},
+                  {"nodes", change.node.isEmpty() ? QStringList() : shown.nodes},
+                  {"relevance", kRelevances.at(std::size_t(change.relevance))},
+                  {"reference", kReferences.at(std::size_t(change.reference))},
+                  {"label", change.label},
+                  {"kind", nameOf(change.object.kind)},
+                  {"before", change.before},
+                  {"after", change.after}};
+        insertIf(json, "cause", shown.cause);
+        insertIf(json, "noRevert", shown.cause.isEmpty() ? QString() : shown.obstacle);
+        insertIf(json, "readBy", change.reader);
+        return json;
+    };
+    const ChangeAssessment &changes = context.diagnosis().stateChanges;
+    const QVector<ReportedChange> all = summary.unfolded();
+    const bool isWhole = context.options.appendix || context.options.embedCase;
+    Json json{{"count", all.size()},
+              {"items", jsonArray(all.mid(0, isWhole ? kChangesInAppendix : kChangesOnPage), item)},
+              {"isComplete", summary.notCompared.isEmpty()}};
+    insertIf(json, "baseline", changes.baselineTime.isValid() ? timePoint(changes.baselineTime) : QString());
+    return json;
+}
+
+} // namespace gordian

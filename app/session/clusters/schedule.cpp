@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "session/clusters/schedule.h"
+
+#include "core/json.h"
+#include "core/lists.h"
+#include "core/text/glob.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace gordian {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kMinute = 60;
+constexpr int kMinutesPerDay = 24 * 60;
+
+/// Negative if it is not due yet. A check with a future time, from a wrong clock, must not stop the schedule.
+qint64 secondsOverdue(const SavedCluster &cluster, const QDateTime &now)
+{
+    const QDateTime last = cluster.history.value(0).snapshot.time;
+    const QDateTime due = last.isValid() && last <= now.addSecs(kMinute)
+        ? last.addSecs(cluster.schedule.minutes * kMinute)
+        : QDateTime();
+    return std::max(due, std::min(now, cluster.schedule.since)).secsTo(now);
+}
+
+/// A warning that has become an outage is new again.
+QString markOf(Channel channel, bool isOutage, const QString &id)
+{
+    constexpr std::array kChannels{"desktop ", "terminal ", "webhook "};
+    return QLatin1String(kChannels.at(std::size_t(channel))) + (isOutage ? u"outage "_s : u"warning "_s) + id;
+}
+
+} // namespace
+
+std::optional<int> parseMinutes(const QString &text)
+{
+    static const QRegularExpression form(uR"(\A([1-9]\d{0,4})([mhd])\z)"_s);
+    const auto match = form.match(text);
+    const int minutes = match.captured(1).toInt()
+        * (match.captured(2) == u"d"       ? kMinutesPerDay
+               : match.captured(2) == u"h" ? 60
+                                           : 1);
+    return minutes > 0 && minutes <= 366 * kMinutesPerDay ? std::optional(minutes) : std::nullopt;
+}
+
+QString formatMinutes(int minutes)
+{
+    return minutes % kMinutesPerDay == 0 ? u"%1d"_s.arg(minutes / kMinutesPerDay)
+        : minutes % 60 == 0              ? u"%1h"_s.arg(minutes / 60)
+                                         : u"%1m"_s.arg(minutes);
+}
+
+bool isCheckDue(const SavedCluster &cluster, const QDateTime &now)
+{
+    return cluster.schedule.minutes > 0 && secondsOverdue(cluster, now) >= 0;
+}
+
+bool isCheckMissed(const SavedCluster &cluster, const QDateTime &now)
+{
+    return cluster.schedule.minutes > 0 && secondsOverdue(cluster, now) > kMinScheduleMinutes * kMinute;
+}
+
+const Silence *silenceOf(const SavedCluster &cluster, const CheckFinding &finding, const QDateTime &now)
+{
+    return findIf(cluster.schedule.silences, [&](const Silence &each) {
+        return !finding.isOutage && now < each.until && globMatches(each.finding, finding.id);
+    });
+}
+
+QVector<CheckFinding> newFindings(const SavedCluster &cluster, Channel channel, const QDateTime &now)
+{
+    QVector<CheckFinding> found = cluster.history.value(0).findings;
+    found.removeIf([&](const CheckFinding &each) {
+        return cluster.schedule.notified.contains(markOf(channel, each.isOutage, each.id))
+            || silenceOf(cluster, each, now);
+    });
+    return found;
+}
+
+void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFinding> &reported,
+                  const QDateTime &now)
+{
+    QStringList &notified = cluster.schedule.notified;
+    for (const CheckFinding &each : reported) {
+        notified << markOf(channel, false, each.id) << markOf(channel, each.isOutage, each.id);
+    }
+    notified.removeDuplicates();
+    cluster.schedule.silences.removeIf([&](const Silence &each) { return each.until <= now; });
+}
+
+void forgetResolvedFindings(SavedCluster &cluster)
+{
+    const ClusterCheck check = cluster.history.value(0);
+    cluster.schedule.notified.removeIf([&](const QString &mark) {
+        return check.isComplete && !findBy(check.findings, mark.section(u' ', 2), &CheckFinding::id);
+    });
+}
+
+QByteArray webhookMessage(const SavedCluster &cluster, const QVector<CheckFinding> &findings,
+                          const QString &language)
+{
+    const ClusterCheck check = cluster.history.value(0);
+    QString text = u"%1: %2"_s.arg(cluster.name, check.summary.in(language));
+    for (const CheckFinding &each : findings) {
+        text += u"\n- "_s + each.text.in(language);
+    }
+    // Pods can write parts of it, and must not be able to mention a channel or disguise a link.
+    text = text.toHtmlEscaped()
+               .replace(u"&quot;"_s, u"\""_s)
+               .replace(u'@', u"@\u200b"_s)
+               .replace(u"]("_s, u"] ("_s);
+    const auto finding = [&](const CheckFinding &each) {
+        return Json{{"id", each.id}, {"text", each.text.in(language)}, {"isOutage", each.isOutage}};
+    };
+    return compactJson({{"schema", "gordian.findings/1"},
+                        {"text", text},
+                        {"cluster", cluster.name},
+                        {"time", check.snapshot.time.toString(Qt::ISODate)},
+                        {"findings", jsonArray(findings, finding)}});
+}
+
+QByteArray prometheusText(const QVector<SavedCluster> &clusters, const QDateTime &now)
+{
+    QByteArray text;
+    const auto add = [&](const QByteArray &name, const char *help, const auto &valueOf) {
+        text += "# HELP " + name + ' ' + help + "\n# TYPE " + name + " gauge\n";
+        for (const SavedCluster &cluster : clusters) {
+            const QByteArray label = compactJson(cluster.name); // quoted and escaped in the same way
+            if (const qint64 value = valueOf(cluster, cluster.history.value(0)); value >= 0) {
+                text += name + "{cluster=" + label + "} " + QByteArray::number(value) + '\n';
+            }
+        }
+    };
+    const auto seconds = [](const QDateTime &time) { return time.isValid() ? time.toSecsSinceEpoch() : -1; };
+    using Cluster = const SavedCluster &;
+    using Last = const ClusterCheck &;
+    add("gordian_cluster_healthy", "Whether the last check was complete and found nothing wrong.",
+        [](Cluster, Last check) { return qint64(check.health == Health::Healthy); });
+    add("gordian_cluster_failing", "Whether the last check found a failure.",
+        [](Cluster, Last check) { return qint64(check.health == Health::Failed); });
+    add("gordian_findings", "Findings of the last check that are not silenced.",
+        [&](Cluster cluster, Last check) {
+            return qint64(std::ranges::count_if(
+                check.findings, [&](const CheckFinding &each) { return !silenceOf(cluster, each, now); }));
+        });
+    add("gordian_last_check_timestamp_seconds", "When the cluster was last checked.",
+        [&](Cluster, Last check) { return seconds(check.snapshot.time); });
+    add("gordian_check_interval_seconds", "The time between scheduled checks.", [](Cluster cluster, Last) {
+        return cluster.schedule.minutes > 0 ? cluster.schedule.minutes * kMinute : -1;
+    });
+    add("gordian_certificate_expiry_timestamp_seconds", "When the first certificate expires.",
+        [&](Cluster cluster, Last) { return seconds(cluster.lastKnown.certificateExpiry); });
+    return text;
+}
+
+} // namespace gordian

@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+// When a saved cluster is checked, and what its checks report. The window and `gordianctl clusters check`
+// share these rules and their state. Pure functions; any thread.
+
+#include "session/clusters/clusterstore.h"
+
+namespace gordian {
+
+inline constexpr int kMinScheduleMinutes = 15;
+
+/// "30m", "12h" or "7d" in minutes; nullopt for anything else, or more than a year.
+std::optional<int> parseMinutes(const QString &text);
+QString formatMinutes(int minutes); ///< its inverse
+
+bool isCheckDue(const SavedCluster &cluster, const QDateTime &now);
+/// A check has been due for longer than a timer and a slow check take.
+bool isCheckMissed(const SavedCluster &cluster, const QDateTime &now);
+
+/// Null if none applies now. Points into `cluster`.
+const Silence *silenceOf(const SavedCluster &cluster, const CheckFinding &finding, const QDateTime &now);
+/// Each gets a finding once, whichever process has checked the cluster.
+enum class Channel { Desktop, Terminal, Webhook };
+
+/// Those of the latest check that are neither reported nor silenced.
+QVector<CheckFinding> newFindings(const SavedCluster &cluster, Channel channel, const QDateTime &now);
+/// Also forgets the silences that have ended.
+void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFinding> &reported,
+                  const QDateTime &now);
+/// Those that the latest check, if it is complete, no longer has. They are new if they come back.
+void forgetResolvedFindings(SavedCluster &cluster);
+
+/// With a member `text`, which the incoming webhooks of Slack, Mattermost and Rocket.Chat display.
+QByteArray webhookMessage(const SavedCluster &cluster, const QVector<CheckFinding> &findings,
+                          const QString &language);
+/// For the textfile collector of the node exporter. It has only the names of the clusters, and numbers.
+/// https://prometheus.io/docs/instrumenting/exposition_formats/
+QByteArray prometheusText(const QVector<SavedCluster> &clusters, const QDateTime &now);
+
+} // namespace gordian

@@ -1,0 +1,2 @@
+state:
+  corefile: {kind: setting, name: Corefile, probe: workloads.add-ons, object: ConfigMap, fields: [data.Corefile], readBy: {coredns: ['*']}}

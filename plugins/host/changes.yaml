@@ -1,0 +1,62 @@
+# The words for a change that is a likely cause. The engine chooses by ID, and drops "({node})" for an API object.
+errors:
+  change-of-value:
+    kind: change
+    title: '{object} ({node}) was changed from {expected} to {actual}'
+    why: &changed 'It affects {component}, which fails or is needed by what fails. The baseline has the earlier state. Timing alone proves nothing: the cause is confirmed only if undoing the change helps.'
+    steps: &steps
+      - text: 'Find out who changed {object} and why. Then restore it, and restart {component} if it reads it only at startup. Never go back on etcd data, a rotated credential or an upgrade.'
+
+  change-added:
+    kind: change
+    title: '{object} ({node}) was added'
+    why: *changed
+    steps: *steps
+
+  change-added-value:
+    kind: change
+    title: '{object} ({node}) was not set, and is now {actual}'
+    why: *changed
+    steps: *steps
+
+  change-removed:
+    kind: change
+    title: '{object} ({node}) was removed'
+    why: *changed
+    steps: *steps
+
+  change-removed-value:
+    kind: change
+    title: '{object} ({node}) was {expected}, and has been removed'
+    why: *changed
+    steps: *steps
+
+  change-replaced:
+    kind: change
+    title: '{name} ({node}) was replaced: {count} settings differ'
+    why: *changed
+    steps: *steps
+
+  change-broke-syntax:
+    kind: change
+    title: 'An edit has made {name} ({node}) invalid'
+    why: *changed
+    steps: *steps
+
+  change-differs:
+    kind: change
+    title: '{object} ({node}) is {actual}, but {related} has {expected}'
+    why: &differs 'It affects {component}, which fails or is needed by what fails. Nodes and old copies also differ for harmless reasons, so check that the difference is not intended.'
+    steps: *steps
+
+  change-extra:
+    kind: change
+    title: '{object} ({node}) is {actual}, but {related} does not have it'
+    why: *differs
+    steps: *steps
+
+  change-lacking:
+    kind: change
+    title: '{object} ({node}) is missing, but {related} has {expected}'
+    why: *differs
+    steps: *steps

@@ -1,0 +1,43 @@
+# A workload explains only the failures whose chain of references has it.
+state:
+  deployments:
+    kind: apiField
+    probe: workloads.api-objects
+    object: Deployment
+    fields: [spec]
+    readBy: {workloads: ['changed *'], coredns: ['Deployment kube-system/coredns*']}
+    routine: &scaled ['* spec.replicas=1*', '* spec.replicas=2*', '* spec.replicas=3*', '* spec.replicas=4*', '* spec.replicas=5*', '* spec.replicas=6*', '* spec.replicas=7*', '* spec.replicas=8*', '* spec.replicas=9*']
+    upgradeChanges: ['*[coredns].image']
+    keep: ['* kube-system/*.image']
+  daemon-sets:
+    kind: apiField
+    probe: workloads.api-objects
+    object: DaemonSet
+    fields: [spec]
+    readBy: {workloads: ['changed *'], kube-proxy: ['DaemonSet kube-system/kube-proxy*'], cni: ['*/calico-node*', '*/kube-flannel*', '*/cilium*']}
+    upgradeChanges: ['*[kube-proxy].image']
+    keep: ['*-system/*.image', '*-flannel/*.image']
+  # A newer image may have migrated the data, and it may be stopped for a restore.
+  stateful-sets:
+    kind: apiField
+    probe: workloads.api-objects
+    object: StatefulSet
+    fields: [spec]
+    readBy: {workloads: ['changed *']}
+    routine: *scaled
+    keep: ['*.image', '* spec.replicas']
+  services:
+    kind: apiField
+    probe: workloads.api-objects
+    object: Service
+    fields: [spec]
+    readBy: {workloads: ['changed *'], coredns: ['Service kube-system/kube-dns*']}
+    keep: ['* spec.clusterIP', '* spec.type']
+  network-policies: {kind: apiField, probe: workloads.api-objects, object: NetworkPolicy, fields: [spec], readBy: {coredns: ['added NetworkPolicy kube-system/*']}}
+  node-objects:
+    kind: apiField
+    probe: workloads.api-objects
+    object: Node
+    fields: [spec, metadata.labels]
+    readBy: {workloads: ['changed *']}
+    effects: ['* spec.taints[node.kubernetes.io/*']

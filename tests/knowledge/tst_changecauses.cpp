@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// What the engine makes of the changes since a baseline, on tests/data/changes.case.
+
+#include "casefile/casestore.h"
+#include "core/lists.h"
+#include "diagnose/diagnose.h"
+#include "overview/overview.h"
+#include "pluginhost/pluginhost.h"
+#include "support/casefixture.h"
+#include "support/sourcetree.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace tst_changecauses {
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+class TestChangeCauses : public QObject {
+    Q_OBJECT
+
+    enum Fixture { Healthy, Edited, Exits, Logs };
+
+    Diagnosis diagnose(const Case &checked) const
+    {
+        return DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(checked);
+    }
+    Case withBaseline(Fixture fixture) const
+    {
+        Case checked = m_fixtures.at(fixture).inspected;
+        const Case &healthy = m_fixtures.at(Healthy).inspected;
+        checked.baseline = {snapshotOf(healthy, diagnose(healthy), m_plugins.knowledge()), true, {}};
+        return checked;
+    }
+    static QStringList blamed(const Diagnosis &diagnosis)
+    {
+        QVector<AssessedChange> changes = diagnosis.stateChanges.all;
+        changes.removeIf([](const AssessedChange &each) { return each.relevance != Relevance::Cause; });
+        return mapped(changes, [](const AssessedChange &each) { return each.object.name; });
+    }
+
+    PluginHost m_plugins;
+    QVector<test::CheckFixture> m_fixtures;
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY(m_plugins.load({}, {}));
+        m_fixtures = test::readCheckFixtures(inSources("tests/data/changes.case")).value();
+    }
+
+    void theChangeThatTheErrorNamesIsALikelyCause()
+    {
+        const Diagnosis diagnosis = diagnose(withBaseline(Exits));
+        QCOMPARE(blamed(diagnosis), {u"fanSpeedLimit"_s});
+        const CauseVerdict &cause = diagnosis.causes.first();
+        QCOMPARE(cause.confidence, Confidence::Likely);
+        QCOMPARE(cause.fault.expected + u' ' + cause.fault.actual, u"10 99");
+        QCOMPARE(cause.fixes.value(0).actions.value(0).changes.value(0).path, {u"fanSpeedLimit"_s});
+    }
+
+    void aRevertThatDidNotHelpLeadsToTheNextChange()
+    {
+        Case checked = withBaseline(Exits);
+        for (const QStringList &next : {QStringList{u"maxPods"_s}, QStringList()}) {
+            checked.baseline.marks.ruledOut += diagnose(checked).causes.first().changes;
+            QCOMPARE(blamed(diagnose(checked)), next);
+        }
+    }
+
+    void aChangeAloneIsNoCause()
+    {
+        const Diagnosis healthy = diagnose(withBaseline(Edited));
+        QCOMPARE(healthy.stateChanges.all.size(), 2);
+        QVERIFY(blamed(healthy).isEmpty() && healthy.causes.isEmpty());
+        const Diagnosis logged = diagnose(withBaseline(Logs));
+        QCOMPARE(logged.stateChanges.all.value(0).relevance, Relevance::Related);
+        QCOMPARE(blamed(logged), QStringList());
+    }
+
+    void theBaselineOfOtherMachinesIsIgnored()
+    {
+        Case checked = withBaseline(Exits);
+        checked.baseline.snapshot.nodes.first().id = checked.baseline.snapshot.nodes.first().name =
+            u"other"_s;
+        const Diagnosis diagnosis = diagnose(checked);
+        QVERIFY(blamed(diagnosis).isEmpty() && !diagnosis.stateChanges.baselineTime.isValid());
+    }
+
+    void whatTheClusterMayDependOnIsNotReverted_data()
+    {
+        QTest::addColumn<QByteArray>("before");
+        QTest::addColumn<QByteArray>("after");
+        QTest::addColumn<bool>("isOffered");
+        const auto row = [](const char *name, const char *before, const char *after) -> QTestData & {
+            return QTest::newRow(name) << QByteArray(before) << QByteArray(after);
+        };
+        row("another flag", "ARGS=--v=2\n", "ARGS=--v=2 --fan-speed-limit=9\n") << true;
+        row("the root directory", "ARGS=--v=2\n", "ARGS=--v=2 --root-dir=/data\n") << false;
+        row("a new file", "", "ARGS=--fan-speed-limit=9\n") << true;
+        row("a new file with the root directory", "", "ARGS=--fan-speed-limit=9 --root-dir=/data\n") << false;
+        row("broken syntax", "---\na: [--v=2]\n", "---\na: [--v=2, --b=1\n") << true;
+        row("broken syntax around a new directory", "---\na: [--v=2]\n", "---\na: [--v=2, --root-dir=/data\n")
+            << false;
+        row("broken syntax around another directory", "---\na: [--root-dir=/data]\n",
+            "---\na: [--root-dir=/data2\n")
+            << false;
+    }
+
+    void whatTheClusterMayDependOnIsNotReverted()
+    {
+        QFETCH(const QByteArray, before);
+        QFETCH(const QByteArray, after);
+        QFETCH(const bool, isOffered);
+        const QString path =
+            before.startsWith("---") ? u"/var/lib/kubelet/instance-config.yaml"_s : u"/etc/default/kubelet"_s;
+        const auto with = [&](Fixture fixture, const QByteArray &text) {
+            Case checked = m_fixtures.at(fixture).inspected;
+            checked.artifacts.removeIf([](const Artifact &each) { return each.probe == u"kubelet.config"; });
+            Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.flags"_s, &Artifact::probe);
+            file.output = text;
+            file.sections = {{text.isEmpty() ? u"/etc/sysconfig/kubelet"_s : path, 0, text.size()}};
+            return checked;
+        };
+        Case checked = with(Exits, after);
+        checked.baseline.snapshot =
+            snapshotOf(with(Healthy, before), diagnose(with(Healthy, before)), m_plugins.knowledge());
+        const Diagnosis diagnosis = diagnose(checked);
+        QVERIFY(!blamed(diagnosis).isEmpty());
+        QCOMPARE(!diagnosis.causes.first().fixes.isEmpty(), isOffered);
+    }
+
+    void aFileWithASecretKeepsTheRestOfItsText()
+    {
+        Case checked = m_fixtures.at(Healthy).inspected;
+        Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.config"_s, &Artifact::probe);
+        file.output = "tlsKey: ''\npassword:\n  value: PLANTED\nmaxPods: 110\n";
+        file.sections = {{u"/etc/a.yaml"_s, 0, file.output.size()}};
+        const ClusterSnapshot snapshot = snapshotOf(checked, diagnose(checked), m_plugins.knowledge());
+        QCOMPARE(snapshot.nodes.first().groups.value(u"kubelet-config /etc/a.yaml"_s).text,
+                 u"tlsKey: ''\npassword:\n  value: withheld\nmaxPods: 110\n");
+    }
+
+    void aCaseKeepsItsBaseline()
+    {
+        const QTemporaryDir directory;
+        const Case checked = withBaseline(Exits);
+        QVERIFY(CaseStore::create(directory.filePath(u"a.gordian"_s), checked));
+        QVERIFY(CaseStore::read(directory.filePath(u"a.gordian"_s)).value().baseline == checked.baseline);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestChangeCauses)
+
+} // namespace tst_changecauses
+
+#include "tst_changecauses.moc"

@@ -1,0 +1,1 @@
+gordian_add_test(unit tst_reverts LINK gordian_state gordian_diagnose)
