@@ -457,6 +457,16 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::ScheduledChecks</name>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (and %n more)</numerusform>
+            <numerusform>%1 (and %n more)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::SourceModel</name>
     <message numerus="yes">
         <source>%Ln matching line(s)</source>

@@ -1231,6 +1231,29 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::BaselinePicker</name>
+    <message>
+        <source>Baseline</source>
+        <translation>Эталон</translation>
+    </message>
+    <message>
+        <source>Last healthy check</source>
+        <translation>Последняя успешная проверка</translation>
+    </message>
+    <message>
+        <source>No baseline</source>
+        <translation>Нет эталона</translation>
+    </message>
+    <message>
+        <source>Open a case…</source>
+        <translation>Открыть файл диагностики…</translation>
+    </message>
+    <message>
+        <source>Compare with a case</source>
+        <translation>Сравнить с файлом диагностики</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::CaseTitle</name>
     <message>
         <source>saved</source>
@@ -1266,6 +1289,57 @@
     <message>
         <source>No cause matches all of these words. Try fewer words, or paste the full text on the Connect page.</source>
         <translation>По этому запросу причин не найдено. Сократите запрос или вставьте весь текст в разделе «Подключение».</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangePanel</name>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+    <message>
+        <source>Remove the mark</source>
+        <translation>Снять отметку</translation>
+    </message>
+    <message>
+        <source>Mark as expected</source>
+        <translation>Так и задумано</translation>
+    </message>
+    <message>
+        <source>Review revert</source>
+        <translation>Посмотреть возврат</translation>
+    </message>
+    <message>
+        <source>Review fix</source>
+        <translation>Посмотреть исправление</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>Вероятная причина</translation>
+    </message>
+    <message>
+        <source>Open a section and select a change.</source>
+        <translation>Раскройте раздел и выберите изменение.</translation>
+    </message>
+    <message>
+        <source>Open the log</source>
+        <translation>Открыть лог</translation>
+    </message>
+    <message>
+        <source>Open the evidence</source>
+        <translation>Открыть данные</translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation>Различия</translation>
+    </message>
+    <message>
+        <source>Behind a cause</source>
+        <translation>Источник причины</translation>
+    </message>
+    <message>
+        <source>It is behind this cause: %1</source>
+        <translation>Из него следует причина: %1</translation>
     </message>
 </context>
 <context>
@@ -1305,6 +1379,53 @@
     <message>
         <source>Close change summary</source>
         <translation>Закрыть сводку изменений</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangesPage</name>
+    <message>
+        <source>Since a check</source>
+        <translation>После проверки</translation>
+    </message>
+    <message>
+        <source>Compared with peers</source>
+        <translation>Между узлами</translation>
+    </message>
+    <message>
+        <source>After a restart</source>
+        <translation>При перезапуске</translation>
+    </message>
+    <message>
+        <source>API objects</source>
+        <translation>Объекты API</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Изменения</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Все узлы</translation>
+    </message>
+    <message>
+        <source>All kinds</source>
+        <translation>Все типы</translation>
+    </message>
+    <message>
+        <source>Most relevant first</source>
+        <translation>Сначала важные</translation>
+    </message>
+    <message>
+        <source>Clear filters</source>
+        <translation>Сбросить фильтры</translation>
+    </message>
+    <message>
+        <source>Nothing to list</source>
+        <translation>Список пуст</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Совпадений нет</translation>
     </message>
 </context>
 <context>
@@ -1372,6 +1493,38 @@
     <message>
         <source>Close</source>
         <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Every %1</source>
+        <translation>Раз в %1</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Выключены</translation>
+    </message>
+    <message>
+        <source>Every hour</source>
+        <translation>Каждый час</translation>
+    </message>
+    <message>
+        <source>Every 6 hours</source>
+        <translation>Каждые 6 часов</translation>
+    </message>
+    <message>
+        <source>Every day</source>
+        <translation>Каждый день</translation>
+    </message>
+    <message>
+        <source>Scheduled checks</source>
+        <translation>Проверки по расписанию</translation>
+    </message>
+    <message>
+        <source>Scheduled checks of %1</source>
+        <translation>Проверки %1 по расписанию</translation>
+    </message>
+    <message>
+        <source>They keep the baseline fresh and report each new finding once, while Gordian is open or in the tray. They never prompt and never fix.</source>
+        <translation>Пока Gordian открыт или свёрнут в трей, они обновляют эталон и один раз сообщают о каждой новой проблеме. Они ничего не спрашивают и не исправляют.</translation>
     </message>
 </context>
 <context>
@@ -1480,6 +1633,14 @@
         <source>Within a day</source>
         <translation>Меньше суток</translation>
     </message>
+    <message>
+        <source>Missed</source>
+        <translation>Пропущена</translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation>раз в %1</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::ClusterTable</name>
@@ -1569,6 +1730,10 @@
     <message>
         <source>Connect to a node, then select Save cluster. Its health, changes and next certificate expiry appear here.</source>
         <translation>Подключитесь к узлу и нажмите «Сохранить кластер». Здесь появятся его состояние, изменения и срок сертификатов.</translation>
+    </message>
+    <message>
+        <source>&amp;Schedule…</source>
+        <translation>&amp;Расписание…</translation>
     </message>
 </context>
 <context>
@@ -1844,6 +2009,17 @@
     <message>
         <source>Connect to any node over SSH. Works with the API server down. Read-only until you apply a fix.</source>
         <translation>Подключитесь к любому узлу по SSH, даже если API-сервер недоступен. Только чтение, пока вы не примените исправление.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ContextsPanel</name>
+    <message>
+        <source>Check the workloads at %1</source>
+        <translation>Проверить нагрузки на %1</translation>
+    </message>
+    <message>
+        <source>From your kubeconfig</source>
+        <translation>Из вашего kubeconfig</translation>
     </message>
 </context>
 <context>
@@ -2748,6 +2924,14 @@
         <source>The original problem may return: %1</source>
         <translation>Исходная проблема может вернуться: %1</translation>
     </message>
+    <message>
+        <source>Reverted on %1. Gordian now checks whether that helps, and rolls it back if not.</source>
+        <translation>Прежнее значение возвращено на %1. Gordian проверяет, помогло ли это, и иначе выполнит откат.</translation>
+    </message>
+    <message>
+        <source>The revert did not help and was rolled back. The diagnosis now turns to other changes.</source>
+        <translation>Возврат не помог и отменён. Теперь диагностика рассматривает другие изменения.</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::FixesPage</name>
@@ -2998,6 +3182,72 @@
     <message>
         <source>Component graph</source>
         <translation>Граф компонентов</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GroupList</name>
+    <message>
+        <source>Cause not identified</source>
+        <translation>Причина не установлена</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GroupPanel</name>
+    <message>
+        <source>Root cause</source>
+        <translation>Первопричина</translation>
+    </message>
+    <message>
+        <source>This shows %1.</source>
+        <translation>Команда покажет: %1.</translation>
+    </message>
+    <message>
+        <source>Next check</source>
+        <translation>Следующая проверка</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>Исправление</translation>
+    </message>
+    <message>
+        <source>This object only leads to the cause.</source>
+        <translation>Этот объект лишь ведёт к причине.</translation>
+    </message>
+    <message>
+        <source>Open the evidence</source>
+        <translation>Открыть данные</translation>
+    </message>
+    <message>
+        <source>It follows from another cause: %1</source>
+        <translation>Это следствие другой причины: %1</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>Вероятная причина</translation>
+    </message>
+    <message>
+        <source>Cause not identified</source>
+        <translation>Причина не установлена</translation>
+    </message>
+    <message>
+        <source>Add SSH access…</source>
+        <translation>Добавить доступ по SSH…</translation>
+    </message>
+    <message>
+        <source>Show in graph</source>
+        <translation>Показать на графе</translation>
+    </message>
+    <message>
+        <source>Review fix</source>
+        <translation>Открыть исправление</translation>
+    </message>
+    <message>
+        <source>View YAML</source>
+        <translation>Показать YAML</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
     </message>
 </context>
 <context>
@@ -4384,6 +4634,33 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::ScheduledChecks</name>
+    <message>
+        <source>Open Gordian</source>
+        <translation>Открыть Gordian</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Выйти</translation>
+    </message>
+    <message>
+        <source>Gordian checks the saved clusters on schedule</source>
+        <translation>Gordian проверяет сохранённые кластеры по расписанию</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (and %n more)</source>
+        <translation>
+            <numerusform>%1 (и ещё %n)</numerusform>
+            <numerusform>%1 (и ещё %n)</numerusform>
+            <numerusform>%1 (и ещё %n)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>New finding</source>
+        <translation>Новая проблема</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::SearchIndex</name>
     <message>
         <source>Search known causes for “%1”</source>
@@ -5184,133 +5461,9 @@ file:    %5, line %6</source>
         <source>Net&amp;work</source>
         <translation>С&amp;еть</translation>
     </message>
-</context>
-<context>
-    <name>main</name>
     <message>
-        <source>No screenshots saved: the input produced no diagnosis.</source>
-        <translation>Снимки экрана не сохранены: по входным данным нет результатов диагностики.</translation>
-    </message>
-    <message>
-        <source>Write Gordian&apos;s session log to the file</source>
-        <translation>Записывать лог сеанса Gordian в файл</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>файл</translation>
-    </message>
-    <message>
-        <source>Finds the root cause when a Kubernetes cluster does not come up.</source>
-        <translation>Находит первопричину сбоя, когда кластер Kubernetes не запускается.</translation>
-    </message>
-    <message>
-        <source>Case, report or text file to open, or user@host</source>
-        <translation>Файл диагностики, отчёт, текстовый файл или user@host</translation>
-    </message>
-    <message>
-        <source>Start and diagnose the demo node</source>
-        <translation>Запустить демо-узел и выполнить диагностику</translation>
-    </message>
-    <message>
-        <source>directory</source>
-        <translation>каталог</translation>
-    </message>
-    <message>
-        <source>%1 was not loaded. See Help &gt; Knowledge base.</source>
-        <translation>Файл %1 не загружен. См. «Справка &gt; База знаний».</translation>
-    </message>
-    <message>
-        <source>No display available. Use gordianctl in a terminal instead.</source>
-        <translation>Дисплей недоступен. Используйте gordianctl в терминале.</translation>
-    </message>
-    <message>
-        <source>Save a screenshot of each page to the directory and exit</source>
-        <translation>Сохранить снимок каждой страницы в каталог и выйти</translation>
-    </message>
-    <message>
-        <source>Open the recorded healthy demo cluster</source>
-        <translation>Открыть запись исправного демо-кластера</translation>
-    </message>
-    <message>
-        <source>--screenshots requires a file or --demo.</source>
-        <translation>Для --screenshots нужен файл или --demo.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::ContextsPanel</name>
-    <message>
-        <source>Check the workloads at %1</source>
-        <translation>Проверить нагрузки на %1</translation>
-    </message>
-    <message>
-        <source>From your kubeconfig</source>
-        <translation>Из вашего kubeconfig</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::GroupList</name>
-    <message>
-        <source>Cause not identified</source>
-        <translation>Причина не установлена</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::GroupPanel</name>
-    <message>
-        <source>Root cause</source>
-        <translation>Первопричина</translation>
-    </message>
-    <message>
-        <source>This shows %1.</source>
-        <translation>Команда покажет: %1.</translation>
-    </message>
-    <message>
-        <source>Next check</source>
-        <translation>Следующая проверка</translation>
-    </message>
-    <message>
-        <source>Fix</source>
-        <translation>Исправление</translation>
-    </message>
-    <message>
-        <source>This object only leads to the cause.</source>
-        <translation>Этот объект лишь ведёт к причине.</translation>
-    </message>
-    <message>
-        <source>Open the evidence</source>
-        <translation>Открыть данные</translation>
-    </message>
-    <message>
-        <source>It follows from another cause: %1</source>
-        <translation>Это следствие другой причины: %1</translation>
-    </message>
-    <message>
-        <source>Likely cause</source>
-        <translation>Вероятная причина</translation>
-    </message>
-    <message>
-        <source>Cause not identified</source>
-        <translation>Причина не установлена</translation>
-    </message>
-    <message>
-        <source>Add SSH access…</source>
-        <translation>Добавить доступ по SSH…</translation>
-    </message>
-    <message>
-        <source>Show in graph</source>
-        <translation>Показать на графе</translation>
-    </message>
-    <message>
-        <source>Review fix</source>
-        <translation>Открыть исправление</translation>
-    </message>
-    <message>
-        <source>View YAML</source>
-        <translation>Показать YAML</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Назад</translation>
+        <source>Chan&amp;ges</source>
+        <translation>Из&amp;менения</translation>
     </message>
 </context>
 <context>
@@ -5402,6 +5555,57 @@ file:    %5, line %6</source>
     <message>
         <source>Workloads</source>
         <translation>Нагрузки</translation>
+    </message>
+</context>
+<context>
+    <name>main</name>
+    <message>
+        <source>No screenshots saved: the input produced no diagnosis.</source>
+        <translation>Снимки экрана не сохранены: по входным данным нет результатов диагностики.</translation>
+    </message>
+    <message>
+        <source>Write Gordian&apos;s session log to the file</source>
+        <translation>Записывать лог сеанса Gordian в файл</translation>
+    </message>
+    <message>
+        <source>file</source>
+        <translation>файл</translation>
+    </message>
+    <message>
+        <source>Finds the root cause when a Kubernetes cluster does not come up.</source>
+        <translation>Находит первопричину сбоя, когда кластер Kubernetes не запускается.</translation>
+    </message>
+    <message>
+        <source>Case, report or text file to open, or user@host</source>
+        <translation>Файл диагностики, отчёт, текстовый файл или user@host</translation>
+    </message>
+    <message>
+        <source>Start and diagnose the demo node</source>
+        <translation>Запустить демо-узел и выполнить диагностику</translation>
+    </message>
+    <message>
+        <source>directory</source>
+        <translation>каталог</translation>
+    </message>
+    <message>
+        <source>%1 was not loaded. See Help &gt; Knowledge base.</source>
+        <translation>Файл %1 не загружен. См. «Справка &gt; База знаний».</translation>
+    </message>
+    <message>
+        <source>No display available. Use gordianctl in a terminal instead.</source>
+        <translation>Дисплей недоступен. Используйте gordianctl в терминале.</translation>
+    </message>
+    <message>
+        <source>Save a screenshot of each page to the directory and exit</source>
+        <translation>Сохранить снимок каждой страницы в каталог и выйти</translation>
+    </message>
+    <message>
+        <source>Open the recorded healthy demo cluster</source>
+        <translation>Открыть запись исправного демо-кластера</translation>
+    </message>
+    <message>
+        <source>--screenshots requires a file or --demo.</source>
+        <translation>Для --screenshots нужен файл или --demo.</translation>
     </message>
 </context>
 </TS>

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connect/clusterdialogs.h"
 
+#include "session/clusters/schedule.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/metrics.h"
 
+#include <QComboBox>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QLineEdit>
@@ -56,6 +58,33 @@ void ClusterDialogs::remove(const SavedCluster &cluster)
         [this, id = cluster.id](const QString &) { return m_store.remove(id); });
 }
 
+void ClusterDialogs::schedule(const SavedCluster &cluster)
+{
+    const int current = cluster.schedule.minutes;
+    QMap<int, QString> choices{{current, tr("Every %1").arg(formatMinutes(current))}};
+    choices.insert(
+        {{0, tr("Off")}, {60, tr("Every hour")}, {6 * 60, tr("Every 6 hours")}, {24 * 60, tr("Every day")}});
+    auto *interval = new QComboBox;
+    interval->setObjectName(QStringLiteral("clusterSchedule"));
+    interval->setAccessibleName(tr("Scheduled checks"));
+    for (const auto &[minutes, text] : choices.asKeyValueRange()) {
+        interval->addItem(text, minutes);
+    }
+    interval->setCurrentIndex(interval->findData(current));
+    const auto apply = [this, interval, id = cluster.id](const QString &) {
+        const auto change = [&](SavedCluster &stored) {
+            stored.schedule.minutes = interval->currentData().toInt();
+            stored.schedule.since = QDateTime::currentDateTimeUtc();
+        };
+        return m_store.update(id, change).map([](const SavedCluster &) {});
+    };
+    ask({tr("Scheduled checks of %1").arg(cluster.name),
+         tr("They keep the baseline fresh and report each new finding once, while Gordian is open or in the "
+            "tray. They never prompt and never fix."),
+         tr("Save"), std::nullopt},
+        apply, interval);
+}
+
 QDialog *ClusterDialogs::makeDialog(const QString &title) const
 {
     auto *dialog = new QDialog(m_page->window());
@@ -71,7 +100,7 @@ QDialog *ClusterDialogs::makeDialog(const QString &title) const
 }
 
 void ClusterDialogs::ask(const Request &request,
-                         const std::function<Result<void>(const QString &name)> &apply)
+                         const std::function<Result<void>(const QString &name)> &apply, QWidget *field)
 {
     QDialog *dialog = makeDialog(request.title);
     auto *explanation = new TextLabel(FontRole::Body, dialog);
@@ -91,8 +120,10 @@ void ClusterDialogs::ask(const Request &request,
     QPushButton *confirm = buttons->addButton(request.button, QDialogButtonBox::AcceptRole);
     confirm->setObjectName(QStringLiteral("confirmCluster"));
     makePrimary(confirm);
-    for (QWidget *widget : QWidgetList{explanation, name, problem, buttons}) {
-        dialog->layout()->addWidget(widget);
+    for (QWidget *widget : QWidgetList{explanation, name, field, problem, buttons}) {
+        if (widget) {
+            dialog->layout()->addWidget(widget);
+        }
     }
     dialog->layout()->setSizeConstraint(QLayout::SetFixedSize);
     (request.name ? confirm : cancel)->setDefault(true);

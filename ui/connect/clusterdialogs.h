@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The dialogs that save, rename and remove a cluster and show its history. None blocks the event loop. Owned
-// by the Connect page; GUI thread; its arguments outlive it.
+// The dialogs that save, rename, schedule and remove a cluster and show its history. None blocks the event
+// loop. Owned by the Connect page; GUI thread; its arguments outlive it.
 
 #include "session/clusters/clustertracker.h"
 
@@ -24,6 +24,7 @@ public:
     void saveOpenCase();
     void rename(const SavedCluster &cluster);
     void remove(const SavedCluster &cluster);
+    void schedule(const SavedCluster &cluster);
     void showHistory(const SavedCluster &cluster);
 
 private:
@@ -33,8 +34,9 @@ private:
         QString button;
         std::optional<QString> name; ///< shown in a field; without one, it is a confirmation
     };
-    /// The dialog stays open and shows the error if `apply` fails.
-    void ask(const Request &request, const std::function<Result<void>(const QString &name)> &apply);
+    /// The dialog stays open and shows the error if `apply` fails. It takes `field`, if there is one.
+    void ask(const Request &request, const std::function<Result<void>(const QString &name)> &apply,
+             QWidget *field = nullptr);
     QDialog *makeDialog(const QString &title) const;
 
     ClusterStore &m_store;

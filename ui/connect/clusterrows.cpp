@@ -3,6 +3,7 @@
 #include "connect/clusterrows.h"
 
 #include "core/overallhealth.h"
+#include "session/clusters/schedule.h"
 
 #include <algorithm>
 
@@ -75,6 +76,17 @@ ClusterCell ClusterRows::certificate(const SavedCluster &cluster, const QDateTim
             days < kWarningDays ? std::optional(Health::Degraded) : std::nullopt};
 }
 
+ClusterCell ClusterRows::lastCheck(const SavedCluster &cluster, const QDateTime &now)
+{
+    const QString text = age(cluster.history.value(0).snapshot.time, now);
+    if (isCheckMissed(cluster, now)) {
+        return {tr("Missed"), text, Health::Degraded};
+    }
+    return {text,
+            cluster.schedule.minutes > 0 ? tr("every %1").arg(formatMinutes(cluster.schedule.minutes))
+                                         : QString()};
+}
+
 ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now)
 {
     const ClusterCheck check = cluster.history.value(0);
@@ -90,7 +102,7 @@ ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrase
              nodes(cluster, phrases),
              changes(check, phrases),
              certificate(cluster, now),
-             {age(check.snapshot.time, now)},
+             lastCheck(cluster, now),
              {action}}};
 }
 

@@ -48,7 +48,7 @@ public:
 
     /// Called before another cluster replaces the open case.
     void setGuard(std::function<bool()> mayReplace) { m_mayReplace = std::move(mayReplace); }
-    const ClusterTracker &cluster() const { return *m_tracker; }
+    ClusterTracker &cluster() const { return *m_tracker; }
 
     /// Collects again from nodes with non-root accounts; prompts for the sudo password here.
     void collectWithSudo();

@@ -3,6 +3,7 @@ gordian_add_screen(shared
             flowtext.cpp healthbadge.cpp labels.cpp language.cpp layouts.cpp messagebar.cpp nodedelegate.cpp
             nodemodel.cpp noderows.cpp panel.cpp pill.cpp recent.cpp rowtable.cpp segmentedcontrol.cpp summary.cpp
             verdictstatus.cpp
+            diff/diffparts.cpp diff/diffview.cpp lists/rowpainting.cpp lists/splitview.cpp
             style/basestyle.cpp style/colors.cpp style/healthstyle.cpp style/icons.cpp style/stylesheet.cpp
             style/syntaxcolors.cpp style/theme.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent

@@ -3,6 +3,7 @@
 
 #include "shell/diagnosisviews.h"
 
+#include "changes/changespage.h"
 #include "findings/findingspage.h"
 #include "logs/logspage.h"
 #include "network/networkpage.h"
@@ -17,16 +18,18 @@
 #include "timeline/timelinepage.h"
 #include "workloads/workloadspage.h"
 
+#include "session/clusters/clustertracker.h"
 #include "session/investigation.h"
 
 #include <QPushButton>
 
 namespace gordian::ui {
 
-DiagnosisViews::DiagnosisViews(Investigation &investigation, Language &language, DiscoveredHosts &found,
-                               QWidget *parent)
+DiagnosisViews::DiagnosisViews(Investigation &investigation, ClusterTracker &tracker, Language &language,
+                               DiscoveredHosts &found, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),
+      m_tracker(tracker),
       m_language(language),
       m_discovered(new DiscoveredBar(found, this)),
       m_stack(new PageStack(this)),
@@ -76,16 +79,10 @@ QWidget *DiagnosisViews::currentView()
         return logs();
     case Page::Workloads:
         return workloads();
+    case Page::Changes:
+        return changes();
     default:
         return m_findings;
-    }
-}
-
-void DiagnosisViews::setBaseline(const std::optional<ClusterSnapshot> &baseline)
-{
-    m_baseline = baseline;
-    if (m_overview) {
-        m_overview->setBaseline(baseline);
     }
 }
 
@@ -94,7 +91,9 @@ OverviewPage *DiagnosisViews::overview()
     if (!m_overview) {
         m_overview = new OverviewPage(m_investigation, m_language, m_stack);
         m_overview->setProperty("firstFocus", true);
-        m_overview->setBaseline(m_baseline);
+        const auto compare = [this] { m_overview->setBaseline(m_tracker.previousState()); };
+        connect(&m_tracker, &ClusterTracker::changed, m_overview, compare);
+        compare();
         connect(m_overview, &OverviewPage::componentRequested, this, &DiagnosisViews::showComponent);
         connect(m_overview, &OverviewPage::evidenceRequested, this, &DiagnosisViews::showSource);
         connect(m_overview, &OverviewPage::preflightRequested, this, &DiagnosisViews::preflightRequested);
@@ -150,6 +149,17 @@ WorkloadsPage *DiagnosisViews::workloads()
                 [this] { emit pageRequested(Page::Findings); });
     }
     return m_workloads;
+}
+
+ChangesPage *DiagnosisViews::changes()
+{
+    if (!m_changes) {
+        m_changes = new ChangesPage(m_investigation, m_tracker, m_language, m_stack);
+        connect(m_changes, &ChangesPage::evidenceRequested, this, &DiagnosisViews::showSource);
+        connect(m_changes, &ChangesPage::fixRequested, this, &DiagnosisViews::fixRequested);
+        connect(m_changes, &ChangesPage::failed, this, &DiagnosisViews::failed);
+    }
+    return m_changes;
 }
 
 bool DiagnosisViews::isSettled() const

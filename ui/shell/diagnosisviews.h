@@ -6,7 +6,6 @@
 // Creates the views on first use and connects them to each other. Owned by the main window; GUI thread; its
 // arguments outlive it.
 
-#include "core/clustersnapshot.h"
 #include "core/plannedchange.h"
 #include "core/result.h"
 #include "shell/page.h"
@@ -16,12 +15,14 @@
 class QPushButton;
 
 namespace gordian {
+class ClusterTracker;
 class Investigation;
 struct SourceRef;
 } // namespace gordian
 
 namespace gordian::ui {
 
+class ChangesPage;
 class DiscoveredBar;
 class DiscoveredHosts;
 class EmptyState;
@@ -39,12 +40,11 @@ class DiagnosisViews : public QWidget {
     Q_OBJECT
 
 public:
-    DiagnosisViews(Investigation &investigation, Language &language, DiscoveredHosts &found, QWidget *parent);
+    DiagnosisViews(Investigation &investigation, ClusterTracker &tracker, Language &language,
+                   DiscoveredHosts &found, QWidget *parent);
 
     FindingsPage *findings() const { return m_findings; }
     void setView(Page view);
-    /// The earlier check that the overview compares with.
-    void setBaseline(const std::optional<ClusterSnapshot> &baseline);
     bool isSettled() const;
     /// An empty `component` shows the node.
     void showComponent(const QString &node, const QString &component);
@@ -71,10 +71,12 @@ private:
     TimelinePage *timeline();
     LogsPage *logs();
     WorkloadsPage *workloads();
+    ChangesPage *changes();
     void refresh();
     void retranslate();
 
     Investigation &m_investigation;
+    ClusterTracker &m_tracker;
     Language &m_language;
     Page m_view = Page::Findings;
     DiscoveredBar *m_discovered;
@@ -83,12 +85,12 @@ private:
     QPushButton *m_connect;
     QPushButton *m_demo;
     FindingsPage *m_findings;
-    std::optional<ClusterSnapshot> m_baseline;
     OverviewPage *m_overview = nullptr;
     NetworkPage *m_network = nullptr;
     TimelinePage *m_timeline = nullptr;
     LogsPage *m_logs = nullptr;
     WorkloadsPage *m_workloads = nullptr;
+    ChangesPage *m_changes = nullptr;
 };
 
 } // namespace gordian::ui

@@ -11,6 +11,7 @@
 #include "shell/demotransports.h"
 #include "shell/help/knowledgepanel.h"
 #include "shell/mainwindow.h"
+#include "shell/scheduledchecks.h"
 #include "shell/screenshottour.h"
 
 #include "core/productversion.h"
@@ -176,6 +177,7 @@ int runWindow(const Wanted &wanted, Language &language, Theme &theme, const Sess
     ClusterStore clusters;
     ClusterChecker checker(clusters, plugins, transports, std::make_unique<KeyringSecretStore>);
     MainWindow window(investigation, checker, language, theme);
+    ScheduledChecks schedule(checker, language, window.messages());
     theme.applyStyleSheet();
     window.setSessionLog(log);
     showPluginFailures(window, plugins);

@@ -39,6 +39,7 @@
 
 #include <QAction>
 #include <QCloseEvent>
+#include <QGuiApplication>
 #include <QMimeData>
 #include <QVBoxLayout>
 
@@ -100,7 +101,8 @@ void MainWindow::loadPages()
     }
     disconnect(m_frame, &WindowFrame::painted, this, &MainWindow::loadPages);
     m_collect = new CollectPage(m_investigation, m_language, m_pages);
-    m_views = new DiagnosisViews(m_investigation, m_language, m_connect->found(), m_pages);
+    m_views =
+        new DiagnosisViews(m_investigation, m_connect->cluster(), m_language, m_connect->found(), m_pages);
     m_findings = m_views->findings();
     m_fixes = new FixesPage(m_investigation, *m_fixRunner, m_language, m_pages);
     m_report = new ReportPage(m_investigation, m_language, m_pages);
@@ -193,7 +195,10 @@ void MainWindow::connectActions()
     connect(m_actions->open, &QAction::triggered, m_opener, &FileOpener::chooseFile);
     connect(m_actions->saveAs, &QAction::triggered, m_saver, &FileSaver::chooseCaseFile);
     connect(m_actions->searchAll, &QAction::triggered, this, &MainWindow::showSearch);
-    connect(m_actions->quit, &QAction::triggered, this, &QWidget::close);
+    connect(m_actions->quit, &QAction::triggered, this, [this] {
+        QGuiApplication::setQuitOnLastWindowClosed(true); // and not only to the tray
+        close();
+    });
     for (int page = 0; page < kPageCount; ++page) {
         connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this, [this, page] {
             // Not in goTo(): the wizard also advances by itself, before a notice can be read.
@@ -276,6 +281,7 @@ bool MainWindow::isSettled() const
     case Page::Timeline:
     case Page::Logs:
     case Page::Workloads:
+    case Page::Changes:
         return m_views->isSettled();
     case Page::Report:
         return m_report->isSettled();
@@ -523,9 +529,6 @@ void MainWindow::connectNodeLists()
     connect(m_views, &DiagnosisViews::failed, this, [this](const Error &error) {
         m_messages->showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
     });
-    const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().previousState()); };
-    connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
-    updateBaseline();
     connect(m_views, &DiagnosisViews::pageRequested, this, &MainWindow::goTo);
     connect(m_views, &DiagnosisViews::demoRequested, this, &MainWindow::demoRequested);
 }

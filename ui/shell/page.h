@@ -8,10 +8,22 @@
 
 namespace gordian::ui {
 
-enum class Page { Connect, Collect, Findings, Fixes, Report, Overview, Network, Timeline, Logs, Workloads };
+enum class Page {
+    Connect,
+    Collect,
+    Findings,
+    Fixes,
+    Report,
+    Overview,
+    Network,
+    Timeline,
+    Logs,
+    Workloads,
+    Changes
+};
 
 inline constexpr int kStepCount = 5;
-inline constexpr int kPageCount = 10;
+inline constexpr int kPageCount = 11;
 
 constexpr Page stepOf(Page page)
 {

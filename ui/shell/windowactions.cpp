@@ -77,8 +77,9 @@ void WindowActions::buildGo()
     for (int page = 0; page < kPageCount; ++page) {
         pages.at(size_t(page)) =
             make(m_go,
-                 QKeySequence(Page(page) == Page::Workloads ? Qt::CTRL | Qt::SHIFT | Qt::Key_W
-                                                            : Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
+                 QKeySequence(Page(page) == Page::Workloads     ? Qt::CTRL | Qt::SHIFT | Qt::Key_W
+                                  : Page(page) == Page::Changes ? Qt::CTRL | Qt::SHIFT | Qt::Key_G
+                                                                : Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
     }
     m_go->insertSeparator(pages.at(kStepCount));
     nodes = make(m_go, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N));
@@ -170,6 +171,7 @@ void WindowActions::retranslate()
     pages[size_t(Page::Timeline)]->setText(tr("&Timeline"));
     pages[size_t(Page::Logs)]->setText(tr("&Logs"));
     pages[size_t(Page::Workloads)]->setText(tr("Wor&kloads"));
+    pages[size_t(Page::Changes)]->setText(tr("Chan&ges"));
     nodes->setText(tr("&Nodes"));
     collectAgain->setText(tr("Check &again"));
     stop->setText(tr("&Stop collecting"));

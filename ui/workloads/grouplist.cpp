@@ -4,10 +4,9 @@
 #include "workloads/grouplist.h"
 
 #include "shared/labels.h"
-#include "shared/pill.h"
+#include "shared/lists/rowpainting.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
-#include "shared/style/icons.h"
 #include "shared/style/metrics.h"
 
 #include <QPainter>
@@ -35,16 +34,7 @@ public:
         const DesignTokens colors = tokens();
         const bool isHeading = !index.data(GroupIndexRole).isValid();
         painter->save();
-        painter->fillRect(option.rect,
-                          option.state.testFlag(QStyle::State_Selected) ? colors.accentTint
-                              : isHeading                               ? colors.sunken
-                                                                        : colors.panel);
-        painter->setRenderHint(QPainter::Antialiasing);
-        if (option.state.testFlag(QStyle::State_HasFocus)) {
-            painter->setPen(QPen(colors.accent, 2));
-            painter->drawRoundedRect(option.rect.adjusted(1, 1, -1, -1), 4, 4);
-        }
-        QRect box = option.rect.adjusted(kSpaceLg, kSpaceSm, -kSpaceLg, -kSpaceSm);
+        QRect box = paintRowBackground(*painter, option, isHeading);
         if (index.parent().isValid()) {
             box.adjust(kSpaceXl, 0, 0, 0);
             const int used =
@@ -60,36 +50,14 @@ public:
     }
 
 private:
-    /// Returns its width. Small text is muted.
-    static int paintText(QPainter &painter, const QRect &box, const QVariant &text, FontRole role,
-                         int flags = 0)
-    {
-        QRect bounds;
-        painter.setFont(fontFor(role));
-        painter.setPen(role == FontRole::Small ? tokens().mutedText : tokens().text);
-        const int room = (flags & Qt::TextWordWrap) != 0 ? box.width() * 7 / 4 : box.width();
-        painter.drawText(box, flags | Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(text.toString(), Qt::ElideRight, room), &bounds);
-        return bounds.width();
-    }
-
     static void paintGroup(QPainter &painter, QRect box, const QModelIndex &index, bool isOpen)
     {
         const int line = box.height() / 3;
         const int side = line - kSpaceXs;
         paintHealth(painter, QRect(box.left(), box.center().y() - side / 2, side, side),
                     index.data(HasCauseRole).toBool() ? Health::Failed : Health::Degraded, QPalette());
-        painter.drawPixmap(box.right() - side, box.center().y() - side / 2,
-                           iconPixmap(isOpen ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down"),
-                                      side, tokens().mutedText, painter.device()->devicePixelRatioF()));
-        box.adjust(kSpaceXl, 0, -side - kSpaceSm, 0);
-        if (const QString count = index.data(CountRole).toString(); !count.isEmpty()) {
-            QRect pill(QPoint(), pillSize(count));
-            pill.moveCenter(box.center());
-            pill.moveRight(box.right());
-            paintPill(painter, pill, PillTone::Neutral, count);
-            box.setRight(pill.left() - kSpaceSm);
-        }
+        paintExpander(painter, box, side, isOpen, index.data(CountRole).toString());
+        box.adjust(kSpaceXl, 0, 0, 0);
         paintText(painter, box.adjusted(0, 0, 0, -line), index.data(), FontRole::Medium, Qt::TextWordWrap);
         paintText(painter, box.adjusted(0, 2 * line, 0, 0), index.data(DetailRole), FontRole::Small);
     }
@@ -110,14 +78,7 @@ QTreeWidgetItem *makeGroupItem(int group, const QString &title, const QString &d
 GroupList::GroupList(QWidget *parent) : QTreeWidget(parent)
 {
     setObjectName(QStringLiteral("workloadGroups"));
-    setHeaderHidden(true);
-    setIndentation(0);
-    setFrameShape(NoFrame);
-    setExpandsOnDoubleClick(false);
-    setVerticalScrollMode(ScrollPerPixel);
-    setItemDelegate(new GroupDelegate(this));
-    connect(this, &QTreeWidget::itemClicked, this,
-            [](QTreeWidgetItem *item) { item->setExpanded(!item->isExpanded()); });
+    configureGroupedList(*this, new GroupDelegate(this));
     connect(this, &QTreeWidget::currentItemChanged, this, [this](QTreeWidgetItem *item) {
         if (item) {
             emit selected(item->data(0, GroupIndexRole).toInt(),

@@ -8,6 +8,7 @@
 #include "shared/flowtext.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
+#include "shared/lists/splitview.h"
 #include "shared/pill.h"
 #include "shared/style/colors.h"
 #include "shared/style/icons.h"
@@ -15,7 +16,6 @@
 
 #include <QPainter>
 #include <QPushButton>
-#include <QScrollArea>
 
 namespace gordian::ui {
 
@@ -108,22 +108,9 @@ GroupPanel::GroupPanel(QWidget *parent)
     top->addStretch(1);
     top->addWidget(m_yaml);
     top->addWidget(m_action);
-    auto *scroll = new QScrollArea(this);
-    scroll->setFrameShape(NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    auto *page = new QWidget;
-    auto *column = columnLayout(page, 0, {kSpaceXl, kSpaceSm, kSpaceXl, kSpaceLg});
-    m_content = columnLayout(kSpaceMd);
-    column->addLayout(m_content);
-    column->addStretch(1);
-    scroll->setWidget(page);
-    page->setAutoFillBackground(false);
-    scroll->viewport()->setAutoFillBackground(false);
     body()->addLayout(top);
-    body()->addWidget(scroll, 1);
+    m_content = addScrollingColumn(*body());
 
-    connect(m_back, &QPushButton::clicked, this, &GroupPanel::backRequested);
     connect(m_yaml, &QPushButton::clicked, this, [this] { emit yamlRequested(m_selected.object); });
     connect(m_action, &QPushButton::clicked, this, [this] {
         if (m_group.hasFix) {
@@ -134,11 +121,6 @@ GroupPanel::GroupPanel(QWidget *parent)
             emit sshRequested({m_group.machine});
         }
     });
-}
-
-void GroupPanel::setBackVisible(bool isVisible)
-{
-    m_back->setVisible(isVisible);
 }
 
 TextLabel *GroupPanel::addLabel(QBoxLayout &layout, FontRole role, const QString &text)

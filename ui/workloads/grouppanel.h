@@ -24,10 +24,9 @@ public:
 
     /// Shows the chain of the workload with that index.
     void setGroup(const ReportedGroup &group, int workload);
-    void setBackVisible(bool isVisible);
+    QPushButton *backButton() const { return m_back; }
 
 signals:
-    void backRequested();
     void yamlRequested(const QString &object);
     void evidenceRequested(const gordian::SourceRef &source);
     void fixRequested(const QString &cause, const QString &node);

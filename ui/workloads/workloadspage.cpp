@@ -10,6 +10,7 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
+#include "shared/lists/splitview.h"
 #include "shared/onworker.h"
 #include "shared/segmentedcontrol.h"
 #include "shared/style/metrics.h"
@@ -32,9 +33,6 @@ namespace gordian::ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int kCauseListWidth = 456;
-constexpr int kSideBySideWidth = 1050;
 
 /// The filter selects the affected pods, so a cause in another namespace stays.
 QVector<ReportedGroup> groupsPassing(const WorkloadFilter &filter, QVector<ReportedGroup> groups,
@@ -159,11 +157,7 @@ void WorkloadsPage::buildViews()
     m_causes->body()->addWidget(m_list, 1);
     m_causes->body()->addWidget(makeSeparator(m_causes));
     m_causes->body()->addLayout(footer);
-    auto *byCause = new QWidget(m_views);
-    auto *row = rowLayout(byCause, kSpaceSm);
-    row->addWidget(m_causes);
-    row->addWidget(m_detail, 1);
-    m_views->addWidget(byCause);
+    m_views->addWidget(new SplitView(m_causes, m_list, m_detail, m_detail->backButton(), m_views));
     for (ObjectTable *table : {m_pods, m_events}) {
         auto *panel = new Panel(m_views);
         panel->body()->addWidget(table);
@@ -173,16 +167,6 @@ void WorkloadsPage::buildViews()
     m_views->addWidget(m_empty);
     connect(m_list, &GroupList::selected, this,
             [this](int group, int workload) { m_detail->setGroup(m_shown.value(group), workload); });
-    const auto openDetail = [this](bool isOpen) {
-        m_isDetailOpen = isOpen;
-        arrange();
-    };
-    connect(m_list, &GroupList::activated, this, [openDetail] { openDetail(true); });
-    connect(m_list, &GroupList::clicked, this, [openDetail] { openDetail(true); });
-    connect(m_detail, &GroupPanel::backRequested, this, [this, openDetail] {
-        openDetail(false);
-        m_list->setFocus();
-    });
     connect(m_detail, &GroupPanel::yamlRequested, this, &WorkloadsPage::showYaml);
     connect(m_detail, &GroupPanel::evidenceRequested, this, &WorkloadsPage::evidenceRequested);
     connect(m_detail, &GroupPanel::fixRequested, this, &WorkloadsPage::fixRequested);
@@ -201,22 +185,6 @@ void WorkloadsPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     compute();
-}
-
-void WorkloadsPage::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    arrange();
-}
-
-void WorkloadsPage::arrange()
-{
-    const bool isWide = width() >= kSideBySideWidth;
-    m_causes->setMinimumWidth(isWide ? kCauseListWidth : 0);
-    m_causes->setMaximumWidth(isWide ? kCauseListWidth : QWIDGETSIZE_MAX);
-    m_causes->setVisible(isWide || !m_isDetailOpen);
-    m_detail->setVisible(isWide || m_isDetailOpen);
-    m_detail->setBackVisible(!isWide);
 }
 
 void WorkloadsPage::invalidate()

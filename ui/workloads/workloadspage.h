@@ -45,7 +45,6 @@ signals:
 
 protected:
     void showEvent(QShowEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildBanner();
@@ -56,7 +55,6 @@ private:
     void showContent();
     void applyFilter();
     void showEmptyState(bool isFiltered);
-    void arrange();
     void showYaml(const QString &object);
     QString bannerKey() const;
 
@@ -85,7 +83,6 @@ private:
     WorkloadSummary m_summary;
     ObjectTables m_tables;
     QVector<ReportedGroup> m_shown; ///< those that pass the filter
-    bool m_isDetailOpen = false; ///< in a narrow window, it replaces the list
     bool m_isStale = true;
     bool m_isComputing = false;
 };

@@ -3,9 +3,9 @@
 
 // Tests the diff view: highlighted ranges, their colors, and that no content is hidden.
 
-#include "fixes/run/diffparts.h"
-#include "fixes/run/diffview.h"
 #include "fixes/run/fixrunpreview.h"
+#include "shared/diff/diffparts.h"
+#include "shared/diff/diffview.h"
 #include "shared/style/colors.h"
 #include "shared/style/theme.h"
 

@@ -3,7 +3,7 @@
 
 #include "fixes/run/fixruncard.h"
 
-#include "fixes/run/diffview.h"
+#include "shared/diff/diffview.h"
 #include "shared/flowtext.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"

@@ -5,7 +5,7 @@
 
 #include "fix/rollbackplan.h"
 #include "fix/transcript.h"
-#include "fixes/run/diffparts.h"
+#include "shared/diff/diffparts.h"
 #include "shared/exacttext.h"
 #include "shared/language.h"
 

@@ -20,8 +20,11 @@ FixRunPresenter::FixRunPresenter(FixRunner &fixRunner, Investigation &investigat
       m_fixRunner(fixRunner),
       m_investigation(investigation),
       m_language(language),
-      m_log(fixRunner, language)
+      m_log(fixRunner, language),
+      m_trial(investigation)
 {
+    connect(&m_trial, &RevertTrial::diagnosisRequested, this, &FixRunPresenter::clusterChanged);
+    connect(&m_trial, &RevertTrial::ended, this, &FixRunPresenter::onTrialEnded);
     follow();
 }
 
@@ -76,7 +79,11 @@ void FixRunPresenter::follow()
 
 void FixRunPresenter::enter(Phase phase)
 {
+    if (phase != Phase::Ended) {
+        m_trial.stop(); // the user has taken over
+    }
     m_now.phase = phase;
+    m_now.isOnTrial = m_trial.isRunning();
     m_now.isPastRollback =
         m_now.plan.isRecovery() && m_fixRunner.knownRun(m_now.plan.id).value_or(FixRun()).isPastRollback();
     emit changed();
@@ -196,6 +203,7 @@ void FixRunPresenter::forget()
     m_now.isStopping = false;
     m_now.isCompared = false;
     m_now.isTakingOver = false;
+    m_now.wasUnhelpful = false;
     m_log.setPlan(m_now.plan);
     m_now.error.clear();
 }
@@ -312,6 +320,11 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
     m_now.end = end;
     m_now.state = end.state;
     nothingRuns();
+    if (end.state == FixRunState::Applied && !m_now.plan.fix.reverts.isEmpty()) {
+        m_trial.start(m_now.plan);
+        enter(Phase::Ended);
+        return;
+    }
     enter(Phase::Ended);
     if (m_now.plan.isRecovery() || !m_now.plan.peers.isEmpty()) {
         if (end.state == FixRunState::Applied || end.state == FixRunState::RolledBack) {
@@ -325,6 +338,18 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
     if (end.state != FixRunState::Planned && !end.wasStopped) {
         emit rediagnoseRequested(currentNodeId());
     }
+}
+
+void FixRunPresenter::onTrialEnded(bool hasHelped)
+{
+    const std::optional<FixRun> known = m_fixRunner.knownRun(m_now.plan.id);
+    if (hasHelped || !known) {
+        enter(Phase::Ended);
+        return;
+    }
+    m_cause = {};
+    run(*known, FixRunner::Way::Undo);
+    m_now.wasUnhelpful = true;
 }
 
 void FixRunPresenter::onConnectionLost(const ConnectFailure &failure)

@@ -3,13 +3,14 @@
 #pragma once
 
 // State of the current fix for the Fix page: status, text and available actions. A node is only changed by
-// apply() of a previewed plan, resume() and confirmRollback(). Owned by the Fix page; GUI thread; its
-// arguments outlive it.
+// apply() of a previewed plan, resume(), confirmRollback() and the rollback of a revert that has not helped.
+// Owned by the Fix page; GUI thread; its arguments outlive it.
 
 #include "fixes/run/fixrunlog.h"
 #include "fixes/run/fixrunpreview.h"
 #include "fixes/run/fixruntexts.h"
 #include "session/fixing/nodewatch.h"
+#include "session/fixing/reverttrial.h"
 
 #include <QObject>
 
@@ -109,6 +110,7 @@ private:
     void onPlanReady(const Plan &plan);
     void onAdopted(const QVector<FixRun> &fixRuns);
     void onFixRunFinished(const FixRunResult &end);
+    void onTrialEnded(bool hasHelped);
     void onConnectionLost(const ConnectFailure &failure);
     void run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation = {});
     bool canRecheck() const;
@@ -125,6 +127,7 @@ private:
     Labels m_answers;
     FixRunViewState m_suspended; ///< shown again if the rollback preview is canceled
     FixRunLog m_log;
+    RevertTrial m_trial;
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(FixRunPresenter::Choices)

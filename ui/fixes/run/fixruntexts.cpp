@@ -69,6 +69,13 @@ QString FixRunTexts::endText() const
     if (m_now.isPastRollback && m_now.end.state != FixRunState::Applied) {
         return tr("The recovery is incomplete and cannot be rolled back. Resume it.");
     }
+    if (m_now.isOnTrial) {
+        return tr("Reverted on %1. Gordian now checks whether that helps, and rolls it back if not.")
+            .arg(nodeName());
+    }
+    if (m_now.wasUnhelpful && m_now.end.state == FixRunState::RolledBack) {
+        return tr("The revert did not help and was rolled back. The diagnosis now turns to other changes.");
+    }
     switch (m_now.end.state) {
     case FixRunState::Applied:
         return tr("Applied and verified on %1.").arg(nodeName());
@@ -279,7 +286,7 @@ Health FixRunTexts::tone() const
         return Health::Failed;
     }
     // After a rollback it is broken again.
-    return m_now.end.state == FixRunState::Applied ? Health::Healthy : Health::Degraded;
+    return m_now.end.state == FixRunState::Applied && !m_now.isOnTrial ? Health::Healthy : Health::Degraded;
 }
 
 QString FixRunTexts::stateText(int action) const

@@ -48,6 +48,8 @@ struct FixRunViewState {
     bool isPastRollback = false;
     bool isCompared = false;
     bool isTakingOver = false;
+    bool isOnTrial = false; ///< an applied revert has not helped yet
+    bool wasUnhelpful = false; ///< and is rolled back for that reason
 };
 
 } // namespace gordian::ui

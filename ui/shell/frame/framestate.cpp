@@ -84,7 +84,7 @@ QVector<Page> viewsWithData(const Case &shown, const Diagnosis &diagnosis)
         views << Page::Findings;
     }
     if (hasOutput(shown) && !isPastedText(shown)) {
-        views << Page::Overview << Page::Network;
+        views << Page::Overview << Page::Changes << Page::Network;
     }
     if (diagnosis.workloads) {
         views << Page::Workloads;

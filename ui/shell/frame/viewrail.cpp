@@ -17,6 +17,7 @@ ViewRail::ViewRail(const WindowActions &actions, QWidget *parent) : QWidget(pare
     auto *column = columnLayout(this, kSpaceXs, {6, 0, 6, 0});
     m_views = {{Page::Findings, addButton("view-graph", "graph")},
                {Page::Overview, addButton("view-overview", "overview")},
+               {Page::Changes, addButton("view-changes", "changes")},
                {Page::Workloads, addButton("view-workloads", "cube")},
                {Page::Network, addButton("view-network", "network")},
                {Page::Timeline, addButton("view-timeline", "clock")},

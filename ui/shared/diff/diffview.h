@@ -14,8 +14,11 @@ class DiffView : public FlowText {
     Q_OBJECT
 
 public:
+    /// What the new lines are. Those of a fix are green; those of a drift are amber, and the old ones plain.
+    enum class Meaning { Fix, Drift };
+
     /// `diff` is shown as is: invisible characters are already escaped.
-    explicit DiffView(const QString &diff, QWidget *parent = nullptr);
+    explicit DiffView(const QString &diff, QWidget *parent = nullptr, Meaning meaning = Meaning::Fix);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -25,6 +28,7 @@ private:
     void recolor();
 
     SyntaxColors m_colors;
+    Meaning m_meaning;
 };
 
 } // namespace gordian::ui

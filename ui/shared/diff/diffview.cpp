@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "fixes/run/diffview.h"
+#include "shared/diff/diffview.h"
 
-#include "fixes/run/diffparts.h"
+#include "shared/diff/diffparts.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
 
@@ -17,9 +17,10 @@ namespace {
 constexpr int kTabColumns = 8;
 }
 
-DiffView::DiffView(const QString &diff, QWidget *parent)
+DiffView::DiffView(const QString &diff, QWidget *parent, Meaning meaning)
     : FlowText(FontRole::Mono, parent),
-      m_colors(document())
+      m_colors(document()),
+      m_meaning(meaning)
 {
     setObjectName(QStringLiteral("diff"));
     setPlainText(diff);
@@ -50,7 +51,9 @@ void DiffView::recolor()
     const QVector<DiffPart> parts = diffParts(toPlainText().split(u'\n'));
     for (const DiffPart &part : parts) {
         const QTextBlock block = document()->findBlockByNumber(part.line);
-        const Health health = part.isAdded ? Health::Healthy : Health::Failed;
+        const Health health = m_meaning == Meaning::Drift
+            ? (part.isAdded ? Health::Degraded : Health::Unknown)
+            : (part.isAdded ? Health::Healthy : Health::Failed);
         QTextEdit::ExtraSelection mark;
         mark.cursor = QTextCursor(block);
         mark.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);

@@ -1,0 +1,1 @@
+gordian_add_test(ui tst_changespage LINK gordian_test_desk gordian_test_fixtures gordian_casefile gordian_plugins COST 100)

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+// Changes in sections that fold. Owned by its parent; GUI thread.
+
+#include "report/changes/changesummary.h"
+
+#include <QTreeWidget>
+
+namespace gordian::ui {
+
+class ChangeList : public QTreeWidget {
+    Q_OBJECT
+
+public:
+    explicit ChangeList(QWidget *parent);
+
+    /// Keeps the selection if its change is still there, and else selects the first that is not folded.
+    void setSections(const QVector<ChangeSection> &sections);
+
+signals:
+    /// Indexes in `sections` and in the changes of that section; both are -1 if nothing is selected.
+    void selected(int section, int change);
+};
+
+} // namespace gordian::ui

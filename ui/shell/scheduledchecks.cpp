@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shell/scheduledchecks.h"
+
+#include "core/lists.h"
+#include "session/clusters/clusterchecker.h"
+#include "session/clusters/schedule.h"
+#include "shared/labels.h"
+#include "shared/language.h"
+#include "shared/messagebar.h"
+#include "shared/preferences.h"
+#include "shared/style/icons.h"
+
+#include <QGuiApplication>
+#include <QTimer>
+
+namespace gordian::ui {
+
+ScheduledChecks::ScheduledChecks(ClusterChecker &checker, const Language &language, MessageBar &messages)
+    : m_checker(checker),
+      m_language(language),
+      m_messages(messages)
+{
+    const auto showWindow = [window = messages.window()] {
+        window->show();
+        window->raise();
+        window->activateWindow();
+    };
+    m_menu.addAction(QString(), this, showWindow);
+    m_menu.addAction(QString(), this, [] {
+        QGuiApplication::setQuitOnLastWindowClosed(true);
+        QCoreApplication::quit();
+    });
+    connect(&m_tray, &QSystemTrayIcon::messageClicked, this, showWindow);
+    connect(&m_tray, &QSystemTrayIcon::activated, this,
+            [showWindow](QSystemTrayIcon::ActivationReason reason) {
+                if (reason == QSystemTrayIcon::Trigger) {
+                    showWindow();
+                }
+            });
+    connect(&checker.store(), &ClusterStore::changed, this, &ScheduledChecks::startDueChecks,
+            Qt::QueuedConnection);
+    auto *clock = new QTimer(this);
+    connect(clock, &QTimer::timeout, this, &ScheduledChecks::startDueChecks);
+    clock->start(std::chrono::minutes(1));
+    QTimer::singleShot(std::chrono::seconds(1), this,
+                       &ScheduledChecks::startDueChecks); // after the first paint
+}
+
+void ScheduledChecks::startDueChecks()
+{
+    bool hasSchedule = false;
+    for (const SavedCluster &cluster : m_checker.store().list().clusters) {
+        hasSchedule = hasSchedule || cluster.schedule.minutes > 0;
+        // The check may have been that of gordianctl.
+        if (cluster.schedule.minutes > 0
+            && !newFindings(cluster, Channel::Desktop, QDateTime::currentDateTimeUtc()).isEmpty()) {
+            report(cluster.id);
+        }
+        if (isCheckDue(cluster, QDateTime::currentDateTimeUtc()) && m_pauses.value(cluster.id).hasExpired()) {
+            m_pauses.insert(cluster.id, QDeadlineTimer(std::chrono::minutes(kMinScheduleMinutes)));
+            m_checker.check({cluster.id}, networkTestsEnabled());
+        }
+    }
+    setTrayVisible(hasSchedule && QSystemTrayIcon::isSystemTrayAvailable());
+}
+
+void ScheduledChecks::setTrayVisible(bool isVisible)
+{
+    if (isVisible) {
+        m_menu.actions().first()->setText(tr("Open Gordian"));
+        m_menu.actions().last()->setText(tr("Quit"));
+        m_tray.setIcon(programIcon());
+        m_tray.setToolTip(tr("Gordian checks the saved clusters on schedule"));
+        m_tray.setContextMenu(&m_menu);
+    }
+    if (isVisible == m_tray.isVisible()) {
+        return;
+    }
+    m_tray.setVisible(isVisible);
+    QGuiApplication::setQuitOnLastWindowClosed(!isVisible);
+    if (!isVisible && m_messages.window()->isHidden()) {
+        QCoreApplication::quit(); // nothing would be left to open it with
+    }
+}
+
+void ScheduledChecks::report(const QString &id)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    QVector<CheckFinding> found;
+    const auto cluster = m_checker.store().update(id, [&](SavedCluster &stored) {
+        found = newFindings(stored, Channel::Desktop, now);
+        markReported(stored, Channel::Desktop, found, now);
+    });
+    if (!cluster || found.isEmpty()) {
+        return;
+    }
+    const auto text = [&language = m_language, name = cluster->name, found] {
+        const QString first = safeText(name + QStringLiteral(": ") + found.first().text.in(language.code()));
+        return found.size() == 1 ? first : tr("%1 (and %n more)", nullptr, int(found.size() - 1)).arg(first);
+    };
+    m_messages.showMessage(MessageBar::Kind::Problem, text);
+    if (m_tray.isVisible()) {
+        // Notification servers interpret markup.
+        m_tray.showMessage(tr("New finding"), text().replace(u'<', u'‹'), QSystemTrayIcon::Warning);
+    }
+}
+
+} // namespace gordian::ui
