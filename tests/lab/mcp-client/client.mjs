@@ -17,6 +17,7 @@ const succeeding = [
   ['read_evidence', {node, source: 'kubelet.config'}, /cgroupDriver/],
   ['search_logs', {pattern: '.'}, /matches/],
   ['search_logs', {pattern: 'PL4NTED'}, /Nothing was found/],
+  ['list_changes', {}, /./],
   ['list_objects', {resource: 'pods', namespace: 'kube-system'}, /kube-system\/etcd-cp1 Running Ready cp1/],
   ['triage_text', {text: 'kubelet: failed to run Kubelet: running with swap on is not supported'}, /swap/i],
   ['lookup_cause', {query: 'swap-enabled'}, /swapoff/],
