@@ -119,8 +119,8 @@ private slots:
             before.startsWith("---") ? u"/var/lib/kubelet/instance-config.yaml"_s : u"/etc/default/kubelet"_s;
         const auto with = [&](Fixture fixture, const QByteArray &text) {
             Case checked = m_fixtures.at(fixture).inspected;
-            checked.artifacts.removeIf([](const Artifact &each) { return each.probe == u"kubelet.config"; });
-            Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.flags"_s, &Artifact::probe);
+            Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.config"_s, &Artifact::probe);
+            file.probe = u"kubelet.flags"_s;
             file.output = text;
             file.sections = {{text.isEmpty() ? u"/etc/sysconfig/kubelet"_s : path, 0, text.size()}};
             return checked;

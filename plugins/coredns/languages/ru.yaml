@@ -286,7 +286,3 @@ texts:
     ru: 'Переименовать плагин, сохранив его аргументы.'
   - en: 'all CoreDNS pods are ready'
     ru: 'все поды CoreDNS готовы'
-  - en: 'Undo the change, and keep the other settings.'
-    ru: 'Отменить изменение, сохранив остальные настройки.'
-  - en: 'Revert the change to the Corefile'
-    ru: 'Отменить изменение в Corefile'

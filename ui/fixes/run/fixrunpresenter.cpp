@@ -79,7 +79,7 @@ void FixRunPresenter::follow()
 
 void FixRunPresenter::enter(Phase phase)
 {
-    if (phase != Phase::Ended) {
+    if (phase != Phase::Ended && phase != Phase::None) {
         m_trial.stop(); // the user has taken over
     }
     m_now.phase = phase;
@@ -344,7 +344,7 @@ void FixRunPresenter::onTrialEnded(bool hasHelped)
 {
     const std::optional<FixRun> known = m_fixRunner.knownRun(m_now.plan.id);
     if (hasHelped || !known) {
-        enter(Phase::Ended);
+        enter(m_now.phase);
         return;
     }
     m_cause = {};
