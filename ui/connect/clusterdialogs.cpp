@@ -61,7 +61,8 @@ void ClusterDialogs::remove(const SavedCluster &cluster)
 void ClusterDialogs::schedule(const SavedCluster &cluster)
 {
     const int current = cluster.schedule.minutes;
-    QMap<int, QString> choices{{current, tr("Every %1").arg(formatMinutes(current))}};
+    QMap<int, QString> choices{
+        {current, tr("Every %1").arg(m_language.phrases().duration(current * 60'000LL))}};
     choices.insert(
         {{0, tr("Off")}, {60, tr("Every hour")}, {6 * 60, tr("Every 6 hours")}, {24 * 60, tr("Every day")}});
     auto *interval = new QComboBox;
@@ -73,8 +74,7 @@ void ClusterDialogs::schedule(const SavedCluster &cluster)
     interval->setCurrentIndex(interval->findData(current));
     const auto apply = [this, interval, id = cluster.id](const QString &) {
         const auto change = [&](SavedCluster &stored) {
-            stored.schedule.minutes = interval->currentData().toInt();
-            stored.schedule.since = QDateTime::currentDateTimeUtc();
+            setInterval(stored.schedule, interval->currentData().toInt(), QDateTime::currentDateTimeUtc());
         };
         return m_store.update(id, change).map([](const SavedCluster &) {});
     };
@@ -83,6 +83,49 @@ void ClusterDialogs::schedule(const SavedCluster &cluster)
             "tray. They never prompt and never fix."),
          tr("Save"), std::nullopt},
         apply, interval);
+}
+
+void ClusterDialogs::silence(const SavedCluster &cluster)
+{
+    auto *form = new QWidget;
+    auto *finding = new QComboBox(form);
+    finding->setAccessibleName(tr("Finding"));
+    finding->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    finding->setPlaceholderText(tr("The last check has no warnings"));
+    for (const CheckFinding &each : cluster.history.value(0).findings) {
+        if (!each.isOutage) {
+            finding->addItem(safeText(each.text.in(m_language.code())), each.id);
+        }
+    }
+    finding->setCurrentIndex(0);
+    auto *days = new QComboBox(form);
+    days->setAccessibleName(tr("Duration"));
+    for (const int each : {1, 7, 30}) {
+        days->addItem(tr("For %n day(s)", nullptr, each), each);
+    }
+    auto *reason = new QLineEdit(form);
+    reason->setObjectName(QStringLiteral("silenceReason"));
+    reason->setAccessibleName(tr("Reason"));
+    reason->setPlaceholderText(tr("Reason"));
+    auto *column = columnLayout(form, kSpaceSm);
+    for (QWidget *part : QWidgetList{finding, days, reason}) {
+        column->addWidget(part);
+    }
+    const auto apply = [this, finding, days, reason, id = cluster.id](const QString &) {
+        const Silence added{finding->currentData().toString(), reason->text().trimmed(),
+                            QDateTime::currentDateTimeUtc().addDays(days->currentData().toInt())};
+        return m_store.update(id, [&](SavedCluster &stored) { addSilence(stored.schedule, added); })
+            .map([](const SavedCluster &) {});
+    };
+    QPushButton *confirm =
+        ask({tr("Silence a finding of %1").arg(cluster.name),
+             tr("Scheduled checks do not report it until the silence ends. An outage cannot be silenced."),
+             tr("Silence"), std::nullopt},
+            apply, form);
+    confirm->setEnabled(false);
+    connect(reason, &QLineEdit::textChanged, confirm, [confirm, finding](const QString &text) {
+        confirm->setEnabled(finding->count() > 0 && !text.trimmed().isEmpty());
+    });
 }
 
 QDialog *ClusterDialogs::makeDialog(const QString &title) const
@@ -99,8 +142,9 @@ QDialog *ClusterDialogs::makeDialog(const QString &title) const
     return dialog;
 }
 
-void ClusterDialogs::ask(const Request &request,
-                         const std::function<Result<void>(const QString &name)> &apply, QWidget *field)
+QPushButton *ClusterDialogs::ask(const Request &request,
+                                 const std::function<Result<void>(const QString &name)> &apply,
+                                 QWidget *field)
 {
     QDialog *dialog = makeDialog(request.title);
     auto *explanation = new TextLabel(FontRole::Body, dialog);
@@ -139,6 +183,7 @@ void ClusterDialogs::ask(const Request &request,
         }
     });
     dialog->open();
+    return confirm;
 }
 
 void ClusterDialogs::showHistory(const SavedCluster &cluster)

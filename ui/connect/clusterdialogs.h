@@ -8,6 +8,7 @@
 #include "session/clusters/clustertracker.h"
 
 class QDialog;
+class QPushButton;
 class QWidget;
 
 namespace gordian::ui {
@@ -25,6 +26,7 @@ public:
     void rename(const SavedCluster &cluster);
     void remove(const SavedCluster &cluster);
     void schedule(const SavedCluster &cluster);
+    void silence(const SavedCluster &cluster); ///< a finding of its latest check
     void showHistory(const SavedCluster &cluster);
 
 private:
@@ -35,8 +37,9 @@ private:
         std::optional<QString> name; ///< shown in a field; without one, it is a confirmation
     };
     /// The dialog stays open and shows the error if `apply` fails. It takes `field`, if there is one.
-    void ask(const Request &request, const std::function<Result<void>(const QString &name)> &apply,
-             QWidget *field = nullptr);
+    /// Returns its confirming button.
+    QPushButton *ask(const Request &request, const std::function<Result<void>(const QString &name)> &apply,
+                     QWidget *field = nullptr);
     QDialog *makeDialog(const QString &title) const;
 
     ClusterStore &m_store;

@@ -76,15 +76,16 @@ ClusterCell ClusterRows::certificate(const SavedCluster &cluster, const QDateTim
             days < kWarningDays ? std::optional(Health::Degraded) : std::nullopt};
 }
 
-ClusterCell ClusterRows::lastCheck(const SavedCluster &cluster, const QDateTime &now)
+ClusterCell ClusterRows::lastCheck(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now)
 {
     const QString text = age(cluster.history.value(0).snapshot.time, now);
     if (isCheckMissed(cluster, now)) {
         return {tr("Missed"), text, Health::Degraded};
     }
     return {text,
-            cluster.schedule.minutes > 0 ? tr("every %1").arg(formatMinutes(cluster.schedule.minutes))
-                                         : QString()};
+            cluster.schedule.minutes > 0
+                ? tr("every %1").arg(phrases.duration(cluster.schedule.minutes * 60'000LL))
+                : QString()};
 }
 
 ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now)
@@ -102,7 +103,7 @@ ClusterRow ClusterRows::rowOf(const SavedCluster &cluster, const Phrases &phrase
              nodes(cluster, phrases),
              changes(check, phrases),
              certificate(cluster, now),
-             lastCheck(cluster, now),
+             lastCheck(cluster, phrases, now),
              {action}}};
 }
 

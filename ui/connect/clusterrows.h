@@ -38,7 +38,7 @@ private:
     static ClusterCell status(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now);
     static ClusterCell nodes(const SavedCluster &cluster, const Phrases &phrases);
     static ClusterCell changes(const ClusterCheck &check, const Phrases &phrases);
-    static ClusterCell lastCheck(const SavedCluster &cluster, const QDateTime &now);
+    static ClusterCell lastCheck(const SavedCluster &cluster, const Phrases &phrases, const QDateTime &now);
     static ClusterCell certificate(const SavedCluster &cluster, const QDateTime &now);
 };
 

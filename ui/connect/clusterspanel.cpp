@@ -41,6 +41,8 @@ ClustersPanel::ClustersPanel(ClusterChecker &checker, ClusterDialogs &dialogs, c
     addRowAction(Qt::CTRL | Qt::Key_H,
                  [this](const SavedCluster &cluster) { m_dialogs.showHistory(cluster); });
     addRowAction(Qt::CTRL | Qt::Key_J, [this](const SavedCluster &cluster) { m_dialogs.schedule(cluster); });
+    addRowAction(Qt::CTRL | Qt::SHIFT | Qt::Key_J,
+                 [this](const SavedCluster &cluster) { m_dialogs.silence(cluster); });
     addRowAction(Qt::Key_F2, [this](const SavedCluster &cluster) { m_dialogs.rename(cluster); });
     addRowAction(Qt::Key_Delete, [this](const SavedCluster &cluster) { m_dialogs.remove(cluster); });
     connect(m_table, &QTableWidget::currentItemChanged, this, [this](const QTableWidgetItem *item) {
@@ -137,9 +139,9 @@ void ClustersPanel::refresh()
     const QSignalBlocker keepScrollPosition(m_table);
     m_table->setRows(rows);
     m_table->setVisible(!isEmpty());
-    const QStringList commands{tr("&Diagnose"), tr("&Check in the background"),
-                               tr("&History"),  tr("&Schedule…"),
-                               tr("Re&name…"),  tr("&Remove…")};
+    const QStringList commands{tr("&Diagnose"),  tr("&Check in the background"), tr("&History"),
+                               tr("&Schedule…"), tr("S&ilence a finding…"),      tr("Re&name…"),
+                               tr("&Remove…")};
     for (qsizetype at = 0; at < commands.size(); ++at) {
         m_table->actions().at(at)->setText(commands.at(at));
     }

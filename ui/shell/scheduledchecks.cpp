@@ -9,6 +9,7 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
+#include "shared/onworker.h"
 #include "shared/preferences.h"
 #include "shared/style/icons.h"
 
@@ -50,13 +51,34 @@ ScheduledChecks::ScheduledChecks(ClusterChecker &checker, const Language &langua
 
 void ScheduledChecks::startDueChecks()
 {
+    // The files of many large clusters take too long to read on this thread.
+    const int reading = ++m_readings;
+    onWorker(
+        this, [directory = m_checker.store().directory()] { return ClusterStore(directory).list().clusters; },
+        [this, reading](const QVector<SavedCluster> &clusters) {
+            if (reading == m_readings) {
+                attendTo(clusters);
+            }
+        });
+}
+
+void ScheduledChecks::attendTo(const QVector<SavedCluster> &clusters)
+{
     bool hasSchedule = false;
-    for (const SavedCluster &cluster : m_checker.store().list().clusters) {
+    for (const SavedCluster &cluster : clusters) {
         hasSchedule = hasSchedule || cluster.schedule.minutes > 0;
         // The check may have been that of gordianctl.
-        if (cluster.schedule.minutes > 0
-            && !newFindings(cluster, Channel::Desktop, QDateTime::currentDateTimeUtc()).isEmpty()) {
-            report(cluster.id);
+        const QDateTime checked = cluster.history.value(0).snapshot.time;
+        if (cluster.schedule.minutes > 0 && m_announced.value(cluster.id) != checked) {
+            reportNewFindings(m_checker.store(), cluster, Channel::Desktop,
+                              [&](const QVector<CheckFinding> &found) {
+                                  notify(cluster.name, found);
+                                  m_announced.insert(cluster.id, checked);
+                                  return Result<void>();
+                              })
+                .map_error([this](const Error &error) {
+                    m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
+                });
         }
         if (isCheckDue(cluster, QDateTime::currentDateTimeUtc()) && m_pauses.value(cluster.id).hasExpired()) {
             m_pauses.insert(cluster.id, QDeadlineTimer(std::chrono::minutes(kMinScheduleMinutes)));
@@ -85,18 +107,9 @@ void ScheduledChecks::setTrayVisible(bool isVisible)
     }
 }
 
-void ScheduledChecks::report(const QString &id)
+void ScheduledChecks::notify(const QString &name, const QVector<CheckFinding> &found)
 {
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    QVector<CheckFinding> found;
-    const auto cluster = m_checker.store().update(id, [&](SavedCluster &stored) {
-        found = newFindings(stored, Channel::Desktop, now);
-        markReported(stored, Channel::Desktop, found, now);
-    });
-    if (!cluster || found.isEmpty()) {
-        return;
-    }
-    const auto text = [&language = m_language, name = cluster->name, found] {
+    const auto text = [&language = m_language, name, found] {
         const QString first = safeText(name + QStringLiteral(": ") + found.first().text.in(language.code()));
         return found.size() == 1 ? first : tr("%1 (and %n more)", nullptr, int(found.size() - 1)).arg(first);
     };

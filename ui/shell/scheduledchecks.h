@@ -7,6 +7,7 @@
 // and the desktop has a tray, closing the window leaves Gordian there. Owned by main(); GUI thread; its
 // arguments outlive it.
 
+#include <QDateTime>
 #include <QDeadlineTimer>
 #include <QHash>
 #include <QMenu>
@@ -14,7 +15,9 @@
 
 namespace gordian {
 class ClusterChecker;
-}
+struct CheckFinding;
+struct SavedCluster;
+} // namespace gordian
 
 namespace gordian::ui {
 
@@ -33,12 +36,15 @@ public:
 
 private:
     void setTrayVisible(bool isVisible);
-    void report(const QString &id);
+    void attendTo(const QVector<SavedCluster> &clusters);
+    void notify(const QString &name, const QVector<CheckFinding> &found);
 
     ClusterChecker &m_checker;
     const Language &m_language;
     MessageBar &m_messages;
     QHash<QString, QDeadlineTimer> m_pauses; ///< by cluster: a check that cannot be recorded stays due
+    QHash<QString, QDateTime> m_announced; ///< by cluster: its check, in case that cannot be recorded
+    int m_readings = 0; ///< of the store; only the latest one counts
     QMenu m_menu;
     QSystemTrayIcon m_tray;
 };

@@ -76,25 +76,12 @@ Result<QVector<SavedCluster>> clustersToCheck(const ClusterStore &store, const Q
     return wanted;
 }
 
-/// The new findings count as reported only once `deliver` has succeeded.
-Result<void> report(ClusterStore &store, const SavedCluster &cluster, Channel channel,
-                    const std::function<Result<void>(const QVector<CheckFinding> &)> &deliver)
-{
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QVector<CheckFinding> found = newFindings(cluster, channel, now);
-    const auto mark = [&](SavedCluster &stored) { markReported(stored, channel, found, now); };
-    return found.isEmpty() ? Result<void>()
-                           : deliver(found)
-                                 .and_then([&] { return store.update(cluster.id, mark); })
-                                 .map([](const SavedCluster &) {});
-}
-
 Result<void> print(ClusterStore &store, const SavedCluster &cluster, Terminal &terminal,
                    const QString &language)
 {
     terminal.print(QVector<TextLine>{
         {Tone::Heading, 0, u"%1: %2"_s.arg(cluster.name, cluster.history.value(0).summary.in(language))}});
-    return report(store, cluster, Channel::Terminal, [&](const QVector<CheckFinding> &found) {
+    return reportNewFindings(store, cluster, Channel::Terminal, [&](const QVector<CheckFinding> &found) {
         terminal.print(mapped(found, [&](const CheckFinding &each) {
             return TextLine{each.isOutage ? Tone::Failed : Tone::Degraded, 2,
                             CliText::tr("New: %1  [%2]").arg(each.text.in(language), each.id)};
@@ -160,7 +147,7 @@ ExitCode runScheduledChecks(const Arguments &arguments, const PluginHost &plugin
         }
         // Also for a check that the window has made, or whose delivery has failed.
         if (!webhook->isEmpty() && (checked.contains(cluster.id) || cluster.schedule.minutes > 0)) {
-            report(store, cluster, Channel::Webhook, [&](const QVector<CheckFinding> &found) {
+            reportNewFindings(store, cluster, Channel::Webhook, [&](const QVector<CheckFinding> &found) {
                 return post(*webhook, webhookMessage(cluster, found, phrases.language()));
             }).map_error(tell);
         }

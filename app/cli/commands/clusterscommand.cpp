@@ -57,16 +57,12 @@ Result<void> changeSchedule(ClusterStore &store, const Arguments &arguments, Ter
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto change = [&](SavedCluster &cluster) {
-        CheckSchedule &schedule = cluster.schedule;
         if (arguments.command == Command::ClustersSchedule) {
-            schedule.minutes = *arguments.minutes;
-            schedule.since = now;
-            return;
+            setInterval(cluster.schedule, *arguments.minutes, now);
+        } else {
+            addSilence(cluster.schedule,
+                       {arguments.targets.last(), arguments.reason, now.addSecs(*arguments.minutes * 60LL)});
         }
-        schedule.silences.removeIf(
-            [&](const Silence &each) { return each.finding == arguments.targets.last(); });
-        schedule.silences.append(
-            {arguments.targets.last(), arguments.reason, now.addSecs(*arguments.minutes * 60LL)});
     };
     return store.find(arguments.targets.first())
         .and_then([&](const SavedCluster &cluster) { return store.update(cluster.id, change); })

@@ -73,6 +73,7 @@ public:
 
     explicit ClusterStore(QString directory = defaultDirectory(), QObject *parent = nullptr);
 
+    QString directory() const { return m_directory; }
     ClusterList list() const;
     Result<SavedCluster> read(const QString &id) const;
     Result<SavedCluster> find(const QString &name) const;

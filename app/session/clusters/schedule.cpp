@@ -50,11 +50,10 @@ std::optional<int> parseMinutes(const QString &text)
     return minutes > 0 && minutes <= 366 * kMinutesPerDay ? std::optional(minutes) : std::nullopt;
 }
 
-QString formatMinutes(int minutes)
+void setInterval(CheckSchedule &schedule, int minutes, const QDateTime &now)
 {
-    return minutes % kMinutesPerDay == 0 ? u"%1d"_s.arg(minutes / kMinutesPerDay)
-        : minutes % 60 == 0              ? u"%1h"_s.arg(minutes / 60)
-                                         : u"%1m"_s.arg(minutes);
+    schedule.minutes = minutes;
+    schedule.since = now;
 }
 
 bool isCheckDue(const SavedCluster &cluster, const QDateTime &now)
@@ -65,6 +64,12 @@ bool isCheckDue(const SavedCluster &cluster, const QDateTime &now)
 bool isCheckMissed(const SavedCluster &cluster, const QDateTime &now)
 {
     return cluster.schedule.minutes > 0 && secondsOverdue(cluster, now) > kMinScheduleMinutes * kMinute;
+}
+
+void addSilence(CheckSchedule &schedule, const Silence &silence)
+{
+    schedule.silences.removeIf([&](const Silence &each) { return each.finding == silence.finding; });
+    schedule.silences.append(silence);
 }
 
 const Silence *silenceOf(const SavedCluster &cluster, const CheckFinding &finding, const QDateTime &now)
@@ -93,6 +98,18 @@ void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFin
     }
     notified.removeDuplicates();
     cluster.schedule.silences.removeIf([&](const Silence &each) { return each.until <= now; });
+}
+
+Result<void> reportNewFindings(ClusterStore &store, const SavedCluster &cluster, Channel channel,
+                               const std::function<Result<void>(const QVector<CheckFinding> &)> &deliver)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QVector<CheckFinding> found = newFindings(cluster, channel, now);
+    const auto mark = [&](SavedCluster &stored) { markReported(stored, channel, found, now); };
+    return found.isEmpty() ? Result<void>()
+                           : deliver(found)
+                                 .and_then([&] { return store.update(cluster.id, mark); })
+                                 .map([](const SavedCluster &) {});
 }
 
 void forgetResolvedFindings(SavedCluster &cluster)

@@ -7,14 +7,17 @@
 #include "connect/connectpage.h"
 #include "overview/overview.h"
 #include "session/clusters/clustertracker.h"
+#include "session/clusters/schedule.h"
 #include "shared/messagebar.h"
 #include "shared/pill.h"
 #include "shared/recent.h"
+#include "shell/scheduledchecks.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
 
 #include <QApplication>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLayout>
@@ -46,6 +49,8 @@ private slots:
     void checkAllNeverWaitsForTheUser();
     void stoppedChecksAreNotRecorded();
     void renamesAndRemovesByKeyboard();
+    void aScheduledCheckRunsAndReportsOnce();
+    void aWarningCanBeSilencedWithAReason();
     void corruptFileIsReportedBesideTheOthers();
     void longTextsWrap();
     void layoutChangesLeaveNoStalePixels();
@@ -301,6 +306,43 @@ void TestHome::renamesAndRemovesByKeyboard()
     pressInTable(Qt::Key_Delete);
     click("confirmCluster");
     QVERIFY(store().list().clusters.isEmpty() && isShown("noClusters"));
+}
+
+void TestHome::aScheduledCheckRunsAndReportsOnce()
+{
+    ScheduledChecks checks(*m_harness->checker, *m_harness->words, window().messages());
+    save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
+    pressInTable(Qt::Key_J, Qt::ControlModifier);
+    m_harness->find<QComboBox>("clusterSchedule")->setCurrentText(QStringLiteral("Every hour"));
+    picture(QStringLiteral("schedule"));
+    click("confirmCluster");
+    EVENTUALLY(window().messages().isVisible());
+    QVERIFY2(window().messages().text().startsWith(u"lab: "), qPrintable(window().messages().text()));
+    const SavedCluster checked = store().list().clusters.first();
+    QCOMPARE(checked.history.size(), 1);
+    QVERIFY(newFindings(checked, Channel::Desktop, QDateTime::currentDateTimeUtc()).isEmpty());
+}
+
+void TestHome::aWarningCanBeSilencedWithAReason()
+{
+    save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
+    QVERIFY(store().update(store().list().clusters.first().id, [](SavedCluster &cluster) {
+        const LocalizedText text{{{QStringLiteral("en"), QStringLiteral("The disk is 85% full")}}, {}};
+        cluster.history.emplace_back().findings = {{QStringLiteral("down@w1"), text, true},
+                                                   {QStringLiteral("disk@w1"), text, false}};
+    }));
+    pressInTable(Qt::Key_J, Qt::ControlModifier | Qt::ShiftModifier);
+    QVERIFY(!m_harness->find<QWidget>("confirmCluster")->isEnabled());
+    m_harness->find<QLineEdit>("silenceReason")->setText(QStringLiteral("disks ordered"));
+    picture(QStringLiteral("silence"));
+    click("confirmCluster");
+    const auto reported = [&](int days) {
+        return newFindings(store().list().clusters.first(), Channel::Desktop,
+                           QDateTime::currentDateTimeUtc().addDays(days))
+            .size();
+    };
+    QCOMPARE(reported(0), 1);
+    QCOMPARE(reported(2), 2);
 }
 
 void TestHome::corruptFileIsReportedBesideTheOthers()

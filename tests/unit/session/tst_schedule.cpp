@@ -66,7 +66,7 @@ void TestSchedule::aCheckIsDueAndThenMissed()
     QVERIFY2(isCheckDue(cluster, at(-300)), "the last check has the time of a wrong clock");
     cluster.schedule.minutes = 0;
     QVERIFY(!isCheckDue(cluster, at(9000)) && !isCheckMissed(cluster, at(9000)));
-    QCOMPARE(formatMinutes(parseMinutes(u"48h"_s).value()), u"2d");
+    QCOMPARE(parseMinutes(u"48h"_s), parseMinutes(u"2d"_s));
     QVERIFY(!parseMinutes(u"0h"_s) && !parseMinutes(u"1"_s) && !parseMinutes(u"400d"_s));
 }
 
