@@ -38,9 +38,11 @@ void readLineForm(const Cursor &at, StateItem &item)
         expression("pattern", at.text("pattern", hasLines ? Presence::Required : Presence::Optional), 1);
     item.unless = expression("unless", at.text("unless"), 0);
     item.heading = at.texts("heading");
-    expression("heading", item.heading.value(0), 1);
-    if (at.has("heading") && item.heading.size() != 2) {
-        at.child("heading").error(QStringLiteral("must be a regular expression and a prefix"));
+    for (qsizetype level = 0; level < item.heading.size(); level += 2) {
+        expression("heading", item.heading.at(level), 1);
+    }
+    if (item.heading.size() % 2 != 0) {
+        at.child("heading").error(QStringLiteral("must be pairs of a regular expression and a prefix"));
     }
     for (const Cursor &copy : at.records("copies")) {
         item.copies.insert(expressionAt(copy, copy.name(), 0),
@@ -57,6 +59,7 @@ void readRelevance(const Cursor &at, StateItem &item, PackLintInfo &notes)
     item.keep = at.texts("keep");
     item.effects = at.texts("effects");
     item.routine = at.texts("routine");
+    item.minor = at.texts("minor");
     for (const Cursor &reader : at.records("readBy")) {
         item.readBy.insert(reader.name(), at.child("readBy").texts(qUtf8Printable(reader.name())));
         notes.references.append({Reference::Kind::Component, reader.name(), reader.place()});
@@ -101,7 +104,7 @@ void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> 
                               "section",        "pattern",     "unless",        "perRole",  "perNode",
                               "upgradeChanges", "clusterWide", "emptyIfAbsent", "heading",  "atBoot",
                               "object",         "fields",      "copies",        "readBy",   "readAtStart",
-                              "keep",           "effects",     "routine"})
+                              "keep",           "effects",     "routine",       "minor"})
                    && at.require("kind")) {
             items.append(readStateItem(at, notes));
         }

@@ -30,7 +30,7 @@ struct StateItem {
     QStringList upgradeChanges; ///< globs of the names that an upgrade is expected to change
     bool isClusterWide = false; ///< it belongs to no node
     bool isEmptyIfAbsent = false; ///< the probe leaves out `section` if there is nothing in it
-    QStringList heading; ///< an RE2 for a line, and what it puts before the names that follow: "-t \1 "
+    QStringList heading; ///< for each level, an RE2 for a line and what it puts before the names: "-t \1 "
     QString atBoot; ///< the section with the values that the next boot loads
     QString object; ///< the kind of API objects
     QStringList fields; ///< of those objects; for a setting, the one field that holds a file
@@ -42,6 +42,7 @@ struct StateItem {
     QStringList keep; ///< never reverted
     QStringList effects; ///< brought about by failures
     QStringList routine;
+    QStringList minor; ///< logging, profiling and throughput: a cause only if an error names it
 };
 
 } // namespace gordian

@@ -36,7 +36,8 @@ namespace {
 #define GORDIAN_REQUIRED "{requiredDuringSchedulingIgnoredDuringExecution}"
 #define GORDIAN_TEMPLATE                                                                                     \
     "spec{replicas paused updateStrategy{rollingUpdate{partition}} template{metadata{labels} "               \
-    "spec{nodeName nodeSelector serviceAccountName containers{name image resources{requests limits} "        \
+    "spec{nodeName nodeSelector serviceAccountName dnsPolicy hostNetwork containers{name image "             \
+    "resources{requests limits} "                                                                            \
     "readinessProbe" GORDIAN_PROBE " livenessProbe" GORDIAN_PROBE "}}}}"
 #define GORDIAN_ROLLOUT "observedGeneration replicas readyReplicas updatedReplicas"
 
@@ -64,7 +65,8 @@ constexpr auto kKinds = std::to_array<Kind>({
     {"Pod", "v1", "pods", "po", true, kPodFields},
     {"Namespace", "v1", "namespaces", "ns", false, "status{phase " GORDIAN_CONDITIONS "}"},
     {"Service", "v1", "services", "svc", true,
-     "spec{type clusterIP selector externalIPs ports{name port targetPort protocol}} status{loadBalancer}"},
+     "spec{type clusterIP selector externalIPs internalTrafficPolicy externalTrafficPolicy "
+     "ports{name port targetPort protocol}} status{loadBalancer}"},
     {"PersistentVolumeClaim", "v1", "persistentvolumeclaims", "pvc", true,
      "spec{accessModes resources selector storageClassName volumeMode volumeName} status{phase}"},
     {"PersistentVolume", "v1", "persistentvolumes", "pv", false,

@@ -139,12 +139,15 @@ void addToml(SettingList &list, const QString &name, const toml::node &node)
     }
 }
 
-/// https://www.freedesktop.org/software/systemd/man/latest/systemd.syntax.html
-void addLines(SettingList &list, const QString &text)
+/// https://www.freedesktop.org/software/systemd/man/latest/systemd.syntax.html, with the blocks of a
+/// Corefile. False if their braces do not match.
+bool addLines(SettingList &list, const QString &text)
 {
+    static const QRegularExpression opening(uR"(\s\{(\s+#.*)?$)"_s);
     static const QRegularExpression assignment(uR"(^([^\s=]++)\s*+=?(.*)$)"_s);
     static const QRegularExpression flag(uR"((?<![\w-])--[\w.-]++(?:=[^\s"']*+)?)"_s);
     QString section;
+    QStringList blocks;
     QString pending;
     int number = 0;
     for (const QString &physical : text.split(u'\n')) {
@@ -158,17 +161,26 @@ void addLines(SettingList &list, const QString &text)
             pending.back() = u' ';
             continue;
         }
-        const QString line = std::exchange(pending, {});
-        if (line.startsWith(u'[') && line.endsWith(u']')) {
+        const bool opensBlock = pending.contains(opening);
+        const QString line = std::exchange(pending, {}).replace(opening, u"\\1"_s);
+        if (line.section(u'#', 0, 0).trimmed() == u"}") {
+            if (blocks.isEmpty()) {
+                return false;
+            }
+            blocks.removeLast();
+        } else if (line.startsWith(u'[') && line.endsWith(u']')) {
             section = line.sliced(1).chopped(1);
         } else if (const auto parts = assignment.match(line); parts.hasMatch()) {
             for (const QRegularExpressionMatch &each : flag.globalMatch(parts.captured(2))) {
                 list.addFlag(each.captured(), number);
             }
-            list.add(keyBelow(section, parts.captured(1).toStdString()),
+            const QString name = (blocks + QStringList{parts.captured(1)}).join(u' ');
+            list.add(keyBelow(section, name.toStdString()),
                      parts.captured(2).remove(flag).remove(u'"').remove(u'\'').simplified(), number);
+            blocks += opensBlock ? QStringList{parts.captured(1)} : QStringList();
         }
     }
+    return blocks.isEmpty() || !list.found().isComplete;
 }
 
 } // namespace
@@ -198,7 +210,9 @@ std::optional<FileSettings> settingsOfText(TextFormat format, const QByteArray &
             return std::nullopt;
         }
     } else if (format == TextFormat::Lines) {
-        addLines(list, QString::fromUtf8(text));
+        if (!addLines(list, QString::fromUtf8(text))) {
+            return std::nullopt;
+        }
     } else {
         // The YAML parser knows the lines, but forgives a trailing comma. The secret filter may drop quotes.
         const bool isJson = format == TextFormat::Json;

@@ -114,7 +114,8 @@ void addDrift(const QString &key, const StateItem &item, const QVector<Peer> &pe
 QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGroup &after)
 {
     QVector<ObjectChange> changes;
-    if (before.values == after.values) {
+    // Another version of Gordian may have read the same text differently.
+    if (before.values == after.values || (!before.text.isEmpty() && before.text == after.text)) {
         return changes;
     }
     QMap<QString, QString> all = before.values;
@@ -157,10 +158,9 @@ const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeSnapsh
     return isReplaced ? nullptr : same;
 }
 
-bool isUpgrade(const ClusterSnapshot &before, const ClusterSnapshot &after)
+const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeRecord &record)
 {
-    const auto earlier = QVersionNumber::fromString(before.kubernetesVersion);
-    return !earlier.isNull() && earlier < QVersionNumber::fromString(after.kubernetesVersion);
+    return sameNodeIn(snapshot, identityOf(record));
 }
 
 QVector<ObjectChange> changesBetween(const ClusterSnapshot &before, const ClusterSnapshot &after)
@@ -197,11 +197,12 @@ ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnap
     for (NodeSnapshot &node : paired.nodes) {
         node.hostKey.clear();
     }
+    const auto version = QVersionNumber::fromString(before.kubernetesVersion);
+    const bool isUpgrade = !version.isNull() && version < QVersionNumber::fromString(after.kubernetesVersion);
     ClusterComparison comparison;
     for (const ObjectChange &change : changesBetween(paired, after)) {
         const StateItem *item = findBy(knowledge.state(), change.item, &StateItem::id);
-        const bool isExpected =
-            isUpgrade(before, after) && item && anyGlobMatches(item->upgradeChanges, change.object.name);
+        const bool isExpected = isUpgrade && item && anyGlobMatches(item->upgradeChanges, change.object.name);
         if (!item || !describesChange(item->routine, change)) {
             (isExpected ? comparison.expected : comparison.unexpected).append(change);
         }

@@ -22,6 +22,7 @@ QString directionOf(const ObjectChange &change);
 
 /// The same machine in another check; null if there is none. Points into `snapshot`.
 const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeSnapshot &node);
+const NodeSnapshot *sameNodeIn(const ClusterSnapshot &snapshot, const NodeRecord &record);
 
 /// Ordered by label, those that were removed last; the same change on several nodes is one. A node or a value
 /// that only one of the checks collected is not a change.
@@ -37,8 +38,6 @@ struct ClusterComparison {
 /// Without routine changes.
 ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
                                 const KnowledgeBase &knowledge);
-
-bool isUpgrade(const ClusterSnapshot &before, const ClusterSnapshot &after);
 
 /// `current`, with the values of `earlier` that it did not collect. A change is then found even if the node
 /// was unreachable during the checks in between.

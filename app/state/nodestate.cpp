@@ -282,19 +282,24 @@ void StateReader::forEachValue(const Part &part, const std::function<void(const 
 {
     const StateItem &item = *m_item;
     const RE2 &pattern = compiled(item.pattern);
-    std::string prefix;
+    QStringList headings(item.heading.size() / 2);
     int number = 0;
     for (const QByteArray &bytes : part.text.split('\n')) {
         const std::string line = bytes.toStdString();
+        for (qsizetype level = 0; level < headings.size(); ++level) {
+            if (std::string heading; RE2::Extract(line, compiled(item.heading.at(2 * level)),
+                                                  item.heading.at(2 * level + 1).toStdString(), &heading)) {
+                headings[level] = QString::fromStdString(heading);
+            }
+        }
         std::string name;
         std::string value;
-        if (!item.heading.isEmpty()) {
-            RE2::Extract(line, compiled(item.heading.first()), item.heading.last().toStdString(), &prefix);
-        }
         const bool matches = pattern.NumberOfCapturingGroups() > 1
             ? RE2::PartialMatch(line, pattern, &name, &value)
             : RE2::PartialMatch(line, pattern, &name);
-        if (++number; matches && (item.unless.isEmpty() || !RE2::PartialMatch(line, compiled(item.unless)))) {
+        const std::string prefix = matches ? headings.join(QString()).toStdString() : std::string();
+        if (++number;
+            matches && (item.unless.isEmpty() || !RE2::PartialMatch(prefix + line, compiled(item.unless)))) {
             take({QString::fromStdString(prefix + name).simplified(),
                   value.empty() ? QString(kPresent) : QString::fromStdString(value).simplified(), number});
         }
@@ -313,7 +318,10 @@ void StateReader::addLines(const Artifact &artifact)
     ObjectGroup &group = open(item.id, {item.kind, {}, item.name, {}, true},
                               {artifact.node, artifact.probe, part.name, part.firstLine, part.firstLine});
     forEachValue(part, [&](const FileSetting &each) {
-        if (add(group, each.name, each.value)) {
+        // Two rules can match the same packets, and two routes can differ only in their metric.
+        const QString earlier = group.values.value(each.name, each.value);
+        if (add(group, each.name,
+                earlier == each.value ? earlier : QString(earlier + u", "_s + each.value))) {
             m_node->sources[item.id].lines.insert(each.name, each.line);
         }
     });
@@ -363,6 +371,16 @@ QString groupKey(const QString &item, const QString &file)
     return item + u' ' + file;
 }
 
+NodeSnapshot identityOf(const NodeRecord &record)
+{
+    const Node &node = record.node;
+    return {node.id,
+            node.name.isEmpty() ? node.endpoint.host : node.name,
+            Health::Unknown,
+            {},
+            record.connection.hostKeySha256};
+}
+
 ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, const KnowledgeBase &knowledge)
 {
     const QStringList keys = mapped(knowledge.state(), &StateItem::fact);
@@ -382,11 +400,7 @@ ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, co
     for (const NodeRecord &record : source.nodes) {
         const Node &node = record.node;
         NodeState &own = state.nodes.emplace_back();
-        own.snapshot = {node.id,
-                        node.name.isEmpty() ? node.endpoint.host : node.name,
-                        Health::Unknown,
-                        {},
-                        record.connection.hostKeySha256};
+        own.snapshot = identityOf(record);
         own.role = node.role;
         for (const StateItem &item : knowledge.state()) {
             const bool isRead = item.copies.isEmpty() ? state.objects.sources.contains(item.id)

@@ -41,6 +41,9 @@ struct ClusterState {
     NodeState objects; ///< what belongs to no node; it has no ID and no name
 };
 
+/// Only the ID, the name and the host key.
+NodeSnapshot identityOf(const NodeRecord &record);
+
 /// An output that is not whole is left out, since its last value may be cut off. A value that looks like a
 /// secret reads "withheld".
 ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, const KnowledgeBase &knowledge);

@@ -9,3 +9,14 @@ state:
     upgradeChanges: ['*server.crt', '*client.crt', '*peer.crt']
     readBy: {certificates: ['*/ca.crt', '*-ca.crt']}
     keep: ['*']
+  kubeconfig-servers:
+    kind: file
+    probe: certificates.kubeconfigs
+    unless: '(?m)^(?:\S| {1,3}\S| {4}[^s]| {4}s[^e]).*'
+    perRole: true
+    perNode: ['*']
+    readBy:
+      kubelet: ['*/kubelet.conf server:']
+      controller-manager: ['*/controller-manager.conf server:']
+      scheduler: ['*/scheduler.conf server:']
+    keep: ['added *', 'removed *']

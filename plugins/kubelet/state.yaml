@@ -8,6 +8,7 @@ state:
     upgradeChanges: ['*/instance-config.yaml', containerRuntimeEndpoint]
     readAtStart: true
     readBy: {kubelet: ['*'], static-pods: ['* staticPodPath'], coredns: ['* clusterDNS', '* clusterDomain', '* resolvConf']}
+    minor: ['* logging.*', '* containerLog*', '* enableProfilingHandler', '* serializeImagePulls', '* maxParallelImagePulls']
   kubelet-flags:
     kind: file
     name: kubelet
@@ -17,6 +18,7 @@ state:
     upgradeChanges: [--pod-infra-container-image, --container-runtime-endpoint]
     readAtStart: true
     readBy: {kubelet: ['*']}
+    minor: ['* --v', '* --vmodule']
     # The upgrade to 1.35 removes the first. Volumes are under the second.
     keep: ['* --pod-infra-container-image=', '* --root-dir']
   kubelet-unit: {kind: file, probe: kubelet.unit-files, readAtStart: true, readBy: {kubelet: ['*']}, keep: ['*--root-dir*']}

@@ -28,7 +28,7 @@ fixes:
       stable: 10
       within: 60
 
-  # "DESTINATION via GATEWAY dev LINK". A route that discards packets may be there for security.
+  # "DESTINATION [via GATEWAY] dev LINK". A route that discards packets may be there for security.
   revert-added-route:
     causes: [added.routes]
     title: Remove the new route {object.name}
@@ -37,8 +37,12 @@ fixes:
     actions:
       - text: Delete the route.
         guarded: true
-        check: set -- {object.words} && test "$2" = via && test "$(ip route show {object.words} | wc -l)" = 1
-        was: set -- {object.words} && ip route show exact "$1" | grep -F -- "$1 via $3 " | sed 's/ linkdown//'
+        # Without a gateway, only the network of a local bridge, as Docker and libvirt make them.
+        check: |
+          set -- {object.words}
+          [ "$2" = via ] || { [ -d "/sys/class/net/$3/bridge" ] && [ -z "$(ip route show default dev "$3")" ]; } || exit
+          test "$(ip route show {object.words} | wc -l)" = 1
+        was: set -- {object.words} && ip route show exact "$1" | grep -F -- "$1 $2 $3 " | sed 's/ linkdown//'
         run: ip route del {object.words}
         undo: '[ -n "$(ip route show {object.words})" ] || ip route prepend $WAS'
     verify:
@@ -109,3 +113,47 @@ fixes:
       says: *stays
       stable: 10
       within: 60
+
+  # "FAMILY TABLE CHAIN MATCH". The policy of a chain is no rule, and is not found.
+  revert-added-nftables-rule:
+    causes: [added.nftables-rules]
+    title: Remove the new firewall rule
+    effect: *again
+    risk: high
+    actions:
+      - text: 'Delete the rule {object.name} {object.actual}'
+        guarded: true
+        risk: Traffic that the rule was meant to block gets through again.
+        check: |
+          {use:nft-rules}
+          set -- {object.words} {object.actual} && test "$(rules_like "$@" | wc -l)" = 1
+        run: |
+          {use:nft-rules}
+          set -- {object.words} {object.actual} && rules_like "$@" >"$KEEP/nft-rule" && read -r handle _ <"$KEEP/nft-rule" &&
+            nft delete rule "$1" "$2" "$3" handle "$handle"
+        undo: |
+          {use:nft-rules}
+          set -- {object.words} {object.actual}
+          [ -s "$KEEP/nft-rule" ] && [ -z "$(rules_like "$@")" ] || exit 0
+          read -r _ index rule <"$KEEP/nft-rule"
+          nft insert rule "$1" "$2" "$3" index "$index" "$rule" 2>/dev/null || nft add rule "$1" "$2" "$3" "$rule"
+    verify:
+      command: |
+        {use:nft-rules}
+        set -- {object.words} {object.actual} && nft list chain "$1" "$2" "$3" >/dev/null && [ -z "$(rules_like "$@")" ]
+      says: *stays
+      stable: 10
+      within: 60
+
+commands:
+  # rules_like FAMILY TABLE CHAIN RULE... prints the handle, the index and the text of each such rule, with or without a counter.
+  nft-rules:
+    run: |
+      rules_like() {
+        nft -s -a list chain "$1" "$2" "$3" | awk -v wanted="$(shift 3 && echo "$*")" '
+          $1 != "table" && $1 != "chain" && $(NF - 1) == "handle" {
+            handle = $NF; sub(/ # handle .*/, ""); $1 = $1; bare = $0; sub(/counter /, "", bare)
+            if (bare == wanted) print handle, n + 0, $0
+            n++
+          }'
+      }

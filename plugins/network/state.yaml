@@ -20,6 +20,15 @@ state:
     perNode: ['*']
     readBy: {network: ['changed *']}
     effects: ['added *', 'removed *']
+  links: {kind: link, name: link, probe: network.paths, section: links, pattern: '^link-up (\S+) (\S+)', perNode: ['*'], readBy: {network: ['changed *=down']}, effects: ['added *', 'removed *']}
+  tunnels:
+    kind: link
+    name: VXLAN
+    probe: connectivity.endpoints
+    pattern: '^link \d+: ([^:@]+).* vxlan (id \d+ .*?dstport \d+)'
+    perNode: ['*']
+    readBy: {network: ['changed *']}
+    effects: ['added *', 'removed *']
   routes:
     kind: route
     name: route
@@ -66,3 +75,15 @@ state:
     heading: *table
     perNode: ['*']
     readBy: *restricting
+  # Without the tables of iptables-nft, and of programs that keep them up to date. A rule is named by what it matches.
+  nftables-rules:
+    kind: rule
+    name: nftables
+    probe: firewall.rules
+    section: nft
+    pattern: '^\s+((?:[^"]|"[^"]*")*?)(?:counter (?:packets \d+ bytes \d+ )?)?\b(accept|drop|notrack|(?:reject|masquerade|redirect|jump|goto|[sd]nat(?: ip6?)? to)\b[^;{}"]*?)(?: comment ".*")?;?$'
+    heading: ['^table (\S+ \S+) \{', '\1 ', '^\s+chain (\S+) \{', '\1 ']
+    unless: '^(?:ip6? (?:filter|nat|mangle|raw|security) \S*[A-Z-]|\S+ (?:kube-|calico|cni_|cilium|flannel|f2b-|firewalld ))'
+    perNode: ['*']
+    readBy:
+      firewall: ['added *=drop*', 'added *=reject*', 'added *=?nat*', 'added *=redirect*', 'added *=notrack*', 'changed *=drop*', 'changed *=reject*', 'removed *=accept*', 'removed *=masquerade*', 'removed *=?nat*']

@@ -9,5 +9,6 @@ state:
     probe: runtime.config-file
     readAtStart: true
     readBy: {runtime: ['*containerd*', '/etc/crio/*'], cni: ['*.cni.*']}
+    minor: ['* debug.*', '*_log_line_size', '*.max_concurrent_*', '*.log_level']
     keep: ['* root', '* state']
   runtime-unit: {kind: file, probe: runtime.unit-files, readAtStart: true, readBy: {runtime: ['*']}, keep: ['*--root*', '*--state*']}

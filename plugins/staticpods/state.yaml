@@ -11,6 +11,7 @@ state:
       controller-manager: ['*/kube-controller-manager.yaml', '*/kube-controller-manager.yaml *']
       scheduler: ['*/kube-scheduler.yaml', '*/kube-scheduler.yaml *']
       static-pods: ['added *', 'removed *', '*=invalid', '*/kube-vip*', '*/nginx*', '*/haproxy*']
+    minor: ['* --v', '* --vmodule', '* --log-*', '* --logging-format', '* --*profiling', '* --enable-pprof', '* --audit-log-max*', '* --event-ttl']
     # The cluster's data may already depend on the new value.
     keep:
       - '*.image'

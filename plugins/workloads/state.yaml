@@ -41,3 +41,17 @@ state:
     fields: [spec, metadata.labels]
     readBy: {workloads: ['changed *']}
     effects: ['* spec.taints[node.kubernetes.io/*']
+  # Only those with a subject that belongs to the cluster itself.
+  role-bindings:
+    kind: apiField
+    probe: workloads.add-ons
+    object: ClusterRoleBinding
+    fields: [roleRef, subjects]
+    readBy:
+      kube-proxy: ['* *node-proxier*']
+      coredns: ['* system:coredns*']
+      scheduler: ['* system:kube-scheduler*', '* system:volume-scheduler*']
+      controller-manager: ['* system:kube-controller-manager*', '* system:controller:*']
+    routine: ['added *']
+  # Only those that no controller of Kubernetes maintains.
+  endpoint-slices: {kind: apiField, probe: workloads.api-objects, object: EndpointSlice, fields: [metadata.labels], readBy: {workloads: ['added *']}}

@@ -201,27 +201,28 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
 void TestFixes::revertsOf(const QString &cause, const QString &fix, QVector<Fix> *offers) const
 {
     const StateItem &item = *findBy(m_plugins.knowledge().state(), cause.section(u'.', 1), &StateItem::id);
-    QString checks = QStringLiteral("checks:\n");
-    for (const QString &reader : item.readBy.keys()) {
-        checks +=
-            QStringLiteral("  site.%1: {component: %1, title: A, state: true, otherwise: {healthy: C},\n"
-                           "    outcomes: [{if: host.kernel exists, failed: B}]}\n")
-                .arg(reader);
-    }
-    PluginHost &plugins = m_failingReaders[checks];
-    if (plugins.knowledge().checks().isEmpty()) {
-        const QTemporaryDir directory;
-        QVERIFY(writeFile(directory.filePath(QStringLiteral("site.yaml")), checks.toUtf8(),
-                          OverwritePolicy::Anything));
-        QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
-    }
     auto [before, after] = casesAround(cause, item.kind == ObjectKind::File);
     after.baseline.snapshot = snapshotOf(before, m_diagnostician->diagnose(before), m_plugins.knowledge());
     after.baseline.snapshot.failures.clear();
-    for (const CauseVerdict &verdict :
-         DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(after).causes) {
-        std::ranges::copy_if(verdict.fixes, std::back_inserter(*offers),
-                             [&](const Fix &each) { return each.id == fix; });
+    // One at a time: a static pod is not suspected while the kubelet is down.
+    for (const QString &reader : item.readBy.keys()) {
+        const QString checks =
+            QStringLiteral(
+                "checks:\n  site.%1: {component: %1, title: A, state: true, otherwise: {healthy: C},\n"
+                "    outcomes: [{if: host.kernel exists, failed: B}]}\n")
+                .arg(reader);
+        PluginHost &plugins = m_failingReaders[checks];
+        if (plugins.knowledge().checks().isEmpty()) {
+            const QTemporaryDir directory;
+            QVERIFY(writeFile(directory.filePath(QStringLiteral("site.yaml")), checks.toUtf8(),
+                              OverwritePolicy::Anything));
+            QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
+        }
+        for (const CauseVerdict &verdict :
+             DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(after).causes) {
+            std::ranges::copy_if(verdict.fixes, std::back_inserter(*offers),
+                                 [&](const Fix &each) { return each.id == fix; });
+        }
     }
 }
 

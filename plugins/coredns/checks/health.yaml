@@ -3,11 +3,11 @@ checks:
     component: coredns
     title: CoreDNS API server connectivity
     outcomes:
-      # Each pod waits for the API for a moment during a reload.
+      # A pod that waits says so at each readiness probe, every 10 s. Each waits for a moment during a reload.
       - if:
           any:
             - seen coredns.log.no-api within 15 minutes
-            - seen coredns.log.waiting within 15 minutes and not seen coredns.log.reloaded within 1 minutes
+            - seen coredns.log.waiting within 1 minutes and not seen coredns.log.reloaded within 1 minutes
         failed: 'CoreDNS cannot read Services from the API'
     otherwise: {healthy: 'No API errors in the CoreDNS log'}
 

@@ -2795,3 +2795,5 @@ texts:
     ru: 'Добавить правило {object.name}'
   - en: 'In the filter table it becomes the first rule of its chain, and in any other table the last.'
     ru: 'В таблице filter оно станет первым в своей цепочке, в остальных таблицах — последним.'
+  - en: 'Delete the rule {object.name} {object.actual}'
+    ru: 'Удалить правило {object.name} {object.actual}'

@@ -66,21 +66,27 @@ allowed_fields() {
     }
     return substr(names, 2)
   }
-  # Only the plugins that decide where a query goes keep their arguments. Others can take credentials.
-  function corefile(text,   count, line, word, words, i, j, nesting, plugin, isFirst, isShown, kept) {
-    gsub(/\\[tr]/, " ", text); count = split(text, line, /\\n/)
+  # Only the plugins that cannot take credentials keep their arguments. A line that has lost a word says so,
+  # and is never restored from the case.
+  function corefile(text,   count, line, word, words, i, j, nesting, plugin, isFirst, isShown,
+                    indent, shown, lost, kept) {
+    count = split(text, line, /\\n/)
     for (i = 1; i <= count; i++) {
-      gsub(/#.*|\\+"|[^\/ ]*@/, "", line[i]); words = split(line[i], word, " "); isFirst = 1
+      match(line[i], /^( |\\t)*/); indent = substr(line[i], 1, RLENGTH); gsub(/\\[tr]/, " ", line[i])
+      sub(/#.*/, "", line[i]); lost = gsub(/\\+"|[^\/ ]*@/, "", line[i])
+      words = split(line[i], word, " "); isFirst = 1; shown = ""
       for (j = 1; j <= words; j++) {
-        if (word[j] ~ /^[{}]$/) { kept = kept " " word[j]; nesting += word[j] == "{" ? 1 : -1; isFirst = 1; continue }
+        if (word[j] ~ /^[{}]$/) { shown = shown " " word[j]; nesting += word[j] == "{" ? 1 : -1; isFirst = 1; continue }
         if (isFirst && nesting == 1) plugin = word[j]
         if (isFirst) isShown = nesting < 1 ? line[i] ~ / [{]( |$)/ || word[j] == "import" : \
-          plugin ~ /^(kubernetes|forward|hosts|template|rewrite|acl|bind|ready|health)$/ &&
+          (plugin ~ /^(kubernetes|forward|hosts|template|rewrite|acl|bind|ready|health)$/ ||
+           plugin ~ /^(cache|prometheus|reload|loadbalance|log|errors)$/) &&
           word[j] !~ /^(answer|additional|authority|endpoint)$/
-        if (isShown || (isFirst && nesting == 1)) kept = kept " " word[j]
+        if (isShown || (isFirst && nesting == 1)) shown = shown " " word[j]; else lost = 1
         isFirst = 0
       }
-      if (words) kept = kept " \\n"
+      if (words && shown == "" && nesting > 1) shown = " withheld"
+      if (words) kept = kept indent substr(shown, 2) (lost ? " # withheld" : "") "\\n"
     }
     return kept
   }

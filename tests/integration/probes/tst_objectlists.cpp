@@ -155,7 +155,8 @@ void TestObjectLists::addOnsKeepNoCredentialsOrPeople()
              u"workloads.add-ons"_s, shellOfRow());
     QVERIFY2(
         !artifact.output.contains("PLANTED") && artifact.output.contains("system:nodes")
-            && artifact.output.contains(R"(" .:53 { \n route53 { \n \n \n } \n forward . 192.0.2.1 \n } \n)"),
+            && artifact.output.contains(
+                R"(".:53 {\n\troute53 { # withheld\n withheld # withheld\n withheld # withheld\n}\nforward . 192.0.2.1\n}\n)"),
         artifact.output.constData());
     QCOMPARE(kube::Store(artifact.output).unfinishedLists(), QStringList());
 }

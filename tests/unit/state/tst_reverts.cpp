@@ -71,6 +71,17 @@ void TestReverts::restoresOnlyTheNamedSetting_data()
                                       << "{\"a\": 2, \"b\": \"y\"}\n"
                                       << "b"
                                       << "{\"a\": 2, \"b\": \"x\"}\n";
+    QTest::newRow("a plugin of a Corefile, of which the case has no comments and no credentials")
+        << "Corefile"
+        << ".:53 {\n  ready\n  etcd { # withheld\n  withheld # withheld\n  }\n}\n"
+        << "# ours\n.:53 {\n  etcd a {\n  credentials b\n  }\n}\n"
+        << ".:53 ready"
+        << "# ours\n.:53 {\n  ready\n  etcd a {\n  credentials b\n  }\n}\n";
+    QTest::newRow("a block of a Corefile") << "Corefile"
+                                           << ".:53 {\n  health {\n  }\n}\n"
+                                           << ".:53 {\n  hosts {\n    a b\n  }\n  health {\n  }\n  log\n}\n"
+                                           << ".:53 hosts|.:53 hosts a"
+                                           << ".:53 {\n  health {\n  }\n  log\n}\n";
     QTest::newRow("broken syntax") << "a.yaml"
                                    << "a: 1\nb: 2\nc: [3]\n"
                                    << "a: 7\nb: 2\nc: [3\n"
@@ -86,7 +97,7 @@ void TestReverts::restoresOnlyTheNamedSetting()
     QFETCH(const QString, name);
     QFETCH(const QString, expected);
     const TextFormat format = formatOfFile(path, reference.toUtf8());
-    const QStringList names = name.split(u' ', Qt::SkipEmptyParts);
+    const QStringList names = name.split(u'|', Qt::SkipEmptyParts);
     const auto reverted = withSettingsReverted(current.toUtf8(), reference.toUtf8(), format, names);
     QCOMPARE(reverted.value_or("refused"), expected.toUtf8());
     QCOMPARE(withSettingsReverted(*reverted, reference.toUtf8(), format, names).error().code,
@@ -101,6 +112,7 @@ void TestReverts::neverWritesThePlaceholderOfASecret()
              "token: s3cret\nport: 1\n");
     QVERIFY(!withSettingsReverted(onNode, reference, TextFormat::Yaml, {u"token"_s}));
     QVERIFY(!withSettingsReverted("port: 2\n", reference, TextFormat::Yaml, {u"token"_s}));
+    QVERIFY(!withSettingsReverted("a {\n}\n", "a {\n  sql # withheld\n}\n", TextFormat::Lines, {u"a sql"_s}));
     QVERIFY(!fieldReverts(uR"({"a":"b"})"_s, uR"({"a":"withheld"})"_s, {u"a"_s}));
 }
 
