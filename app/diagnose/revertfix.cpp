@@ -113,16 +113,16 @@ QVector<Action> completed(Action action, const StateItem &item, const Changed &c
 /// A file from before an upgrade would bring back the earlier version.
 bool isFromBeforeUpgrade(const AssessedChange &change, const StateItem &item, const FactStore &facts)
 {
+    const NodeRecord *record = facts.record(change.node);
+    const NodeSnapshot *earlier =
+        record ? sameNodeIn(facts.investigated().baseline.snapshot, *record) : nullptr;
     const auto isUpgraded = [&](const StateItem &version) {
-        const NodeSnapshot *earlier =
-            findBy(facts.investigated().baseline.snapshot.nodes, change.nodes.value(0), &NodeSnapshot::name);
-        const QString before =
-            earlier ? earlier->groups.value(version.id).values.value(version.name) : QString();
+        const QString before = earlier->groups.value(version.id).values.value(version.name);
         const Fact *now = facts.facts(change.node, version.fact).value(0);
         return !version.upgradeChanges.isEmpty() && !before.isEmpty() && now
             && displayValue(now->value) != before;
     };
-    return directionOf(change) == u"removed" && !item.upgradeChanges.isEmpty()
+    return earlier && directionOf(change) == u"removed" && !item.upgradeChanges.isEmpty()
         && std::ranges::any_of(facts.knowledge().state(), isUpgraded);
 }
 
@@ -131,11 +131,16 @@ bool isFromBeforeUpgrade(const AssessedChange &change, const StateItem &item, co
 QVector<Fix> revertFixes(RuleEvaluator &eval, const CauseVerdict &cause, const StateItem &item,
                          const QVector<AssessedChange *> &changes)
 {
+    const bool isOutdated = isFromBeforeUpgrade(*changes.first(), item, eval.facts());
+    // A new flag often comes with a volume for its file.
+    const bool isAlone =
+        std::ranges::count_if(
+            changes, [](const AssessedChange *each) { return !each->object.name.contains(u".volume"); })
+        <= 1;
     Changed reverted;
     for (AssessedChange *each : changes) {
-        each->obstacle = isFromBeforeUpgrade(*each, item, eval.facts())
-            ? RevertObstacle::Irreversible
-            : obstacleTo(*each, item, eval.facts().knowledge(), changes.size() == 1);
+        each->obstacle = isOutdated ? RevertObstacle::Irreversible
+                                    : obstacleTo(*each, item, eval.facts().knowledge(), isAlone);
         reverted += each->obstacle == RevertObstacle::None ? Changed{each} : Changed();
     }
     // Without the most telling change, the others would only restart the component for nothing.

@@ -43,7 +43,7 @@ bool isPlainWord(const QString &value)
 /// The words of a firewall rule also negate, and list ports.
 bool isObjectWord(const QString &word)
 {
-    return word == u"!" || isPlainWord(QString(word).remove(u','));
+    return word == u"!" || word == u"!=" || isPlainWord(QString(word).remove(u','));
 }
 
 /// A fact without a subject of its own has the name of its section.

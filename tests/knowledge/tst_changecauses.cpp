@@ -81,6 +81,41 @@ private slots:
         QCOMPARE(blamed(logged), QStringList());
     }
 
+    void anUncitedChangeIsJudgedByItsSetting_data()
+    {
+        QTest::addColumn<QByteArray>("added");
+        QTest::addColumn<QStringList>("expected");
+        QTest::addColumn<bool>("isOffered");
+        const auto row = [](const char *name, const char *added) -> QTestData & {
+            return QTest::newRow(name) << QByteArray(added);
+        };
+        row("a minor one", "containerLogMaxFiles: 9\n") << QStringList() << false;
+        row("beside a minor one", "containerLogMaxFiles: 9\nmaxPods: 1\n")
+            << QStringList{u"maxPods"_s} << true;
+        row("hardening by itself", "authorization: {mode: Webhook}\n")
+            << QStringList{u"authorization.mode"_s} << true;
+        row("hardening among others", "authorization: {mode: Webhook}\nmaxPods: 1\n")
+            << QStringList{u"authorization.mode"_s, u"maxPods"_s} << false;
+    }
+
+    void anUncitedChangeIsJudgedByItsSetting()
+    {
+        QFETCH(const QByteArray, added);
+        const auto with = [&](Fixture fixture, const QByteArray &text) {
+            Case checked = m_fixtures.at(fixture).inspected;
+            Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.config"_s, &Artifact::probe);
+            file.output = "kind: KubeletConfiguration\ncgroupDriver: systemd\n" + text;
+            file.sections.first().length = file.output.size();
+            return checked;
+        };
+        Case checked = with(Exits, added);
+        checked.baseline.snapshot =
+            snapshotOf(with(Healthy, {}), diagnose(with(Healthy, {})), m_plugins.knowledge());
+        const Diagnosis diagnosis = diagnose(checked);
+        QTEST(blamed(diagnosis), "expected");
+        QTEST(!diagnosis.causes.value(0).fixes.value(0).reverts.isEmpty(), "isOffered");
+    }
+
     void theBaselineOfOtherMachinesIsIgnored()
     {
         Case checked = withBaseline(Exits);

@@ -76,8 +76,26 @@ Changed likelyAmong(const Suspect &suspect)
                                                          : suspect.changes.first(suspect.cited);
 }
 
+/// What a cause says about its object.
+QString wordsOf(const CauseVerdict &cause, const Suspect &suspect, const FactStore &facts)
+{
+    QStringList words{cause.fault.object.name, cause.fault.actual, cause.fault.error};
+    // A tenant must not be able to direct a revert on a node.
+    const bool isTrusted = suspect.first().node.isEmpty()
+        || std::ranges::none_of(cause.proof,
+                                [&](const Evidence &each) { return facts.isTenantText(each.source); });
+    // Without a baseline, these may only list how a recently modified file differs from the defaults.
+    if (suspect.isSinceBaseline()) {
+        QMap<QString, QString> values = cause.sentence.values;
+        values.remove(u"node"_s); // where it is, and not what
+        words << cause.fault.related
+              << (isTrusted && facts.knowledge().cause(cause.id) ? values.values() : QStringList());
+    }
+    return words.join(u' ');
+}
+
 /// The changes that `cause` itself is about; empty if there are none.
-Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, bool isKnown)
+Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const FactStore &facts)
 {
     const AssessedChange &first = suspect.first();
     if (!first.node.isEmpty() && !cause.node.isEmpty() && cause.node != first.node) {
@@ -85,19 +103,20 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, bool is
     }
     const Fault &fault = cause.fault;
     // A change that the error names says more than a guess from the same error, and takes its place.
-    const bool isGuess = !isKnown && cause.confidence != Confidence::Confirmed && suspect.isSinceBaseline();
+    const bool isGuess = !facts.knowledge().cause(cause.id) && cause.confidence != Confidence::Confirmed
+        && suspect.isSinceBaseline();
     const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
-    // Without a baseline, `related` may only list how a recently modified file differs from the defaults.
-    const QString related = suspect.isSinceBaseline() ? fault.related : QString();
-    const QString words = QStringList{fault.object.name, fault.actual, related, fault.error}.join(u' ');
+    const QString words = wordsOf(cause, suspect, facts);
     Changed found = suspect.changes;
     found.removeIf([&](const AssessedChange *each) {
         return !pointsTo(cause, *each) && !(isLinked && mentionOf(*each, words) == Mention::Strong);
     });
     const bool isItsFile = !first.file().isEmpty()
         && (fault.object.name == first.file() || (first.node.isEmpty() && fault.object.in == first.file()));
-    if (suspect.isSinceBaseline()
-        && ((found.isEmpty() && isItsFile) || (!found.isEmpty() && suspect.isReplacement()))) {
+    // A rule has only read the error of a component that went down after an edit of its own configuration.
+    const bool isItsEdit = isLinked && cause.confidence == Confidence::Likely && cause.fixes.isEmpty()
+        && cause.component == suspect.reader && !suspect.seemsHarmless && suspect.isReaderDown();
+    if (suspect.isSinceBaseline() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
         for (AssessedChange *each : likelyAmong(suspect)) {
             found += found.contains(each) ? Changed() : Changed{each};
         }
@@ -141,6 +160,7 @@ private:
     bool isKnown(const CauseVerdict &cause) const { return m_eval.facts().knowledge().cause(cause.id); }
     CauseVerdict verdictOf(const Suspect &suspect, const Changed &changes) const;
     void attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const;
+    void attachBest(CauseVerdict &cause, const QVector<Suspect> &suspects) const;
     bool outweighs(const Suspect &suspect, const CauseVerdict &cause) const;
     bool deservesCause(const Suspect &suspect) const;
     void state(const Suspect &suspect);
@@ -214,6 +234,32 @@ void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Cha
     cause.changes = revert.changes;
 }
 
+/// Of two similar rules, or a new path and the files that it hides, the one that the cause repeats most of.
+void ChangeCauses::attachBest(CauseVerdict &cause, const QVector<Suspect> &suspects) const
+{
+    const Suspect *best = nullptr;
+    std::pair<bool, qsizetype> bestFit;
+    for (const Suspect &suspect : suspects) {
+        const Changed changes = changesBehind(cause, suspect, m_eval.facts());
+        if (changes.isEmpty()) {
+            continue;
+        }
+        const QString words = wordsOf(cause, suspect, m_eval.facts());
+        const QStringList own = QString(changes.first()->object.name + u' ' + changes.first()->after)
+                                    .split(u' ', Qt::SkipEmptyParts);
+        const std::pair fit(
+            suspect.isSinceBaseline(),
+            qsizetype(std::ranges::count_if(own, [&](const QString &each) { return words.contains(each); })));
+        if (!best || fit > bestFit) {
+            best = &suspect;
+            bestFit = fit;
+        }
+    }
+    if (best) {
+        attach(cause, *best, changesBehind(cause, *best, m_eval.facts()));
+    }
+}
+
 /// A rule that has found its fault knows more than a change that no error names.
 bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) const
 {
@@ -225,29 +271,44 @@ bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) 
 bool ChangeCauses::deservesCause(const Suspect &suspect) const
 {
     const bool isCited = suspect.mention == Mention::Strong;
-    const bool isOwn = std::ranges::any_of(suspect.direct, &Symptom::isDown);
+    const bool isOwn = suspect.isReaderDown();
     // Nodes differ from each other, and from old copies, for many harmless reasons.
     const bool isOddOne = suspect.first().reference == ChangeReference::Peers && isOwn
         && suspect.changes.size() <= kFewDifferences;
-    if (!isCited && (suspect.isHarmlessElsewhere || (!suspect.isSinceBaseline() && !isOddOne))) {
+    if (!isCited && (suspect.seemsHarmless || (!suspect.isSinceBaseline() && !isOddOne))) {
         return false;
     }
     const auto stands = [&](const CauseVerdict &each) {
         return isStatedCause(each) && !outweighs(suspect, each);
     };
+    // The same change on another node is a cause of its own, so that one revert has both.
+    const auto isTwin = [&](const CauseVerdict &each) {
+        return each.fault.object == suspect.first().object && each.node != suspect.first().node
+            && !each.changes.isEmpty();
+    };
+    // Two faults with the same symptom are rarer than a symptom that a rule has not claimed.
+    if (!isCited && std::ranges::any_of(m_causes, [&](const CauseVerdict &each) {
+            return stands(each) && !isTwin(each)
+                && sharesSymptom(
+                       each, isOwn && each.node != suspect.first().node ? suspect.direct : suspect.explained);
+        })) {
+        return false;
+    }
     const bool isOnlyAnswer = std::ranges::none_of(m_causes, stands);
     return std::ranges::any_of(suspect.explained, [&](const Symptom *symptom) {
         const bool isDirect = suspect.direct.contains(symptom);
         const bool isOfTenant = m_eval.facts().knowledge().component(symptom->finding.component)->tenant;
         const auto explainsIt = [&](const CauseVerdict &each) {
-            // The same change on another node is a cause of its own, so that one revert has both.
-            const bool isTwin = each.fault.object == suspect.first().object
-                && each.node != suspect.first().node && !each.changes.isEmpty() && isDirect;
-            return stands(each) && !isTwin && each.explains.contains(symptom->id());
+            return stands(each) && !(isTwin(each) && isDirect) && each.explains.contains(symptom->id());
         };
-        // While the reader works and no error names the change, a line in another log is too little.
-        const bool isOutage = !isOfTenant && symptom->check
-            && !m_eval.facts().isLog(symptom->finding.evidence.value(0).source.probe);
+        // While the reader works and no error names the change, a line in another log is too little. So is
+        // a network path that fails, or a component that gives a reason of its own.
+        const auto givesReason = [&](const Symptom *each) {
+            return each->vertex() == symptom->vertex() && each->error && !each->error->isSymptom();
+        };
+        const bool isOutage = !isOfTenant && symptom->check && !symptom->isPath
+            && !m_eval.facts().isLog(symptom->finding.evidence.value(0).source.probe)
+            && std::ranges::none_of(suspect.explained, givesReason);
         return (isDirect || !m_impact.isSecondary(*symptom)) && (isCited || isDirect || isOutage)
             && (isOnlyAnswer || (isDirect && (isCited || symptom->check || isOfTenant)))
             && std::ranges::none_of(m_causes, explainsIt);
@@ -299,11 +360,8 @@ void ChangeCauses::state(const Suspect &suspect)
 void ChangeCauses::run(const QVector<Suspect> &suspects)
 {
     for (CauseVerdict &cause : m_causes) {
-        for (const Suspect &suspect : isStatedCause(cause) ? suspects : QVector<Suspect>()) {
-            if (const Changed changes = changesBehind(cause, suspect, isKnown(cause)); !changes.isEmpty()) {
-                attach(cause, suspect, changes);
-                break;
-            }
+        if (isStatedCause(cause)) {
+            attachBest(cause, suspects);
         }
     }
     for (const Suspect &suspect : suspects) {

@@ -34,9 +34,9 @@ bool isAbout(const FailureGroup &group, const QString &object)
 
 auto rankOf(const Suspect &suspect)
 {
-    return std::tuple(suspect.isSinceBaseline(), suspect.mention == Mention::Strong,
-                      !suspect.isHarmlessElsewhere, std::ranges::any_of(suspect.direct, &Symptom::isDown),
-                      !suspect.direct.isEmpty(), suspect.mention, suspect.first().modified);
+    return std::tuple(suspect.isSinceBaseline(), suspect.mention == Mention::Strong, !suspect.seemsHarmless,
+                      suspect.isReaderDown(), suspect.isOnlyWhereReaderFails, !suspect.direct.isEmpty(),
+                      suspect.mention, suspect.first().modified);
 }
 
 class SuspectFinder {
@@ -125,7 +125,8 @@ Suspect SuspectFinder::linked(const AssessedChange &change, const StateItem &ite
         }
         suspect.explained.append(each);
         const bool isHere = each->isPath || change.node.isEmpty() || finding.node == change.node;
-        if (isHere
+        const bool isOwnFailure = each->check || !each->error || !each->error->isSymptom() || isOneWorkload;
+        if (isHere && isOwnFailure
             && (finding.component == reader || (each->isPath && each->check->observes.contains(reader)))
             && (isOneWorkload || !m_impact.isSecondary(*each))) {
             suspect.direct.append(each);
@@ -141,8 +142,8 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
     Suspect best;
     best.item = &item;
     const auto closeness = [](const Suspect &each) {
-        return std::tuple(std::ranges::any_of(each.direct, &Symptom::isDown), !each.direct.isEmpty(),
-                          !each.reader.isEmpty(), each.explained.size());
+        return std::tuple(each.isReaderDown(), !each.direct.isEmpty(), !each.reader.isEmpty(),
+                          each.explained.size());
     };
     for (const auto &[reader, globs] : item.readBy.asKeyValueRange()) {
         if (describesChange(globs, change)) {
@@ -157,7 +158,7 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         return std::nullopt;
     }
     // A file that was modified after the start may also have been modified before it.
-    const bool isRunning = change.tookEffect.isValid() && std::ranges::none_of(best.direct, &Symptom::isDown);
+    const bool isRunning = change.tookEffect.isValid() && !best.isReaderDown();
     const bool isSinceBaseline = change.reference == ChangeReference::Baseline;
     const bool isUnread =
         isRunning && isSinceBaseline && change.tookEffect < m_diagnosis.stateChanges.baselineTime;
@@ -186,8 +187,7 @@ const QVector<Message> &SuspectFinder::newErrorsOf(const QString &node, const QS
     if (m_errors.contains(vertex) || !log || !facts().isLog(log->artifact.probe)) {
         return m_errors[vertex];
     }
-    const NodeSnapshot *earlier = sameNodeIn(facts().investigated().baseline.snapshot,
-                                             {node, m_eval.textRenderer().nodeName(node), {}, {}});
+    const NodeSnapshot *earlier = sameNodeIn(facts().investigated().baseline.snapshot, *facts().record(node));
     QStringList known = earlier ? earlier->messages : QStringList();
     QVector<Message> &errors = m_errors[vertex];
     const LogTail tail = tailsOf(facts(), *log).value(0);
@@ -242,6 +242,7 @@ QVector<Suspect> SuspectFinder::run()
     QVector<Suspect> suspects;
     QHash<QString, qsizetype> places;
     QSet<QString> harmless;
+    QSet<QString> whereReaderWorks;
     const auto keyOf = [](const AssessedChange &each) {
         return QStringList{each.object.in, each.label, each.after}.join(u'\n');
     };
@@ -252,6 +253,9 @@ QVector<Suspect> SuspectFinder::run()
         }
         if (suspect->explained.isEmpty() && suspect->isSinceBaseline()) {
             harmless.insert(keyOf(change));
+        }
+        if (std::ranges::all_of(suspect->direct, &Symptom::isPath) && suspect->isSinceBaseline()) {
+            whereReaderWorks.insert(keyOf(change));
         }
         const QString file = QStringList{change.node, QString::number(int(change.reference)), change.item,
                                          change.object.in, suspect->reader}
@@ -264,10 +268,16 @@ QVector<Suspect> SuspectFinder::run()
         }
     }
     for (Suspect &suspect : suspects) {
-        const auto isHarmless = [&](const AssessedChange *each) { return harmless.contains(keyOf(*each)); };
+        const auto isHarmless = [&](const AssessedChange *each) {
+            return harmless.contains(keyOf(*each)) || describesChange(suspect.item->minor, *each);
+        };
         addCitations(suspect);
-        suspect.isHarmlessElsewhere = std::ranges::all_of(suspect.changes, isHarmless);
-        if (suspect.cited == 0 && !suspect.isHarmlessElsewhere) {
+        suspect.isOnlyWhereReaderFails =
+            std::ranges::any_of(suspect.changes, [&](const AssessedChange *each) {
+                return !whereReaderWorks.contains(keyOf(*each));
+            });
+        suspect.seemsHarmless = std::ranges::all_of(suspect.changes, isHarmless);
+        if (suspect.cited == 0 && !suspect.seemsHarmless) {
             suspect.changes.removeIf(isHarmless);
         }
     }
@@ -276,6 +286,11 @@ QVector<Suspect> SuspectFinder::run()
 }
 
 } // namespace
+
+bool Suspect::isReaderDown() const
+{
+    return std::ranges::any_of(direct, &Symptom::isDown);
+}
 
 bool Suspect::isReplacement() const
 {

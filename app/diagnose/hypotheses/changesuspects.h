@@ -22,10 +22,12 @@ struct Suspect {
     QStringList broken; ///< the reader's vertices
     QVector<const Symptom *> explained; ///< the failures that depend on the reader
     QVector<const Symptom *> direct; ///< those of the reader itself
-    bool isHarmlessElsewhere = false; ///< a node on which nothing fails has the same changes
+    bool seemsHarmless = false; ///< its changes are minor, or a node on which nothing fails has them too
+    bool isOnlyWhereReaderFails = false; ///< of one of its changes; a test of a path does not count
 
     const AssessedChange &first() const { return *changes.first(); }
     bool isSinceBaseline() const { return first().reference == ChangeReference::Baseline; }
+    bool isReaderDown() const;
     /// So many settings differ that the file was not edited, but replaced.
     bool isReplacement() const;
 };

@@ -103,7 +103,10 @@ Mention mentionOfValues(const ObjectChange &change, const QSet<QString> &tokens,
 Mention mentionOf(const ObjectChange &change, const QString &message)
 {
     const ObjectRef &object = change.object;
-    if (object.kind == ObjectKind::File || object.kind == ObjectKind::ApiObject) {
+    // Errors name a program that exists for many reasons.
+    const bool isMissingProgram =
+        object.kind == ObjectKind::Program && object.name.startsWith(u'/') && change.after.isEmpty();
+    if (object.kind == ObjectKind::File || object.kind == ObjectKind::ApiObject || isMissingProgram) {
         return hasWord(message, object.name.section(u'/', -1)) ? Mention::Strong : Mention::None;
     }
     // The name of a rule or a route is all that there is to it.

@@ -60,23 +60,12 @@ LogTail settingsIn(const FactStore &facts, const ParsedArtifact &reading)
     return settings;
 }
 
-/// The baseline shows what this modification changed, so its age and the defaults add nothing.
-bool isInBaseline(const FactStore &facts, const Fact &change)
+/// A baseline shows which settings have changed, so the defaults add nothing. It lacks other files, such as
+/// an audit policy.
+bool hasBaseline(const FactStore &facts, const QString &node)
 {
-    const ClusterSnapshot &baseline = facts.investigated().baseline.snapshot;
-    const NodeRecord &record = *facts.record(change.source.node);
-    const NodeSnapshot *earlier =
-        sameNodeIn(baseline, {record.node.id, record.node.name, {}, {}, record.connection.hostKeySha256});
-    const auto listsIt = [&](const StateItem &item) {
-        const ParsedArtifact *files =
-            item.kind == ObjectKind::File ? facts.reading(record.node.id, item.probe) : nullptr;
-        return files && earlier->groups.contains(item.id)
-            && (files->artifact.output.contains(change.subject.toUtf8())
-                || findBy(files->artifact.sections, change.subject, &Section::name));
-    };
-    return earlier && std::ranges::any_of(facts.knowledge().state(), listsIt)
-        && parseTimestamp(displayValue(change.value)).value_or(0) - facts.clockOffset(record.node.id)
-        > baseline.time.toMSecsSinceEpoch();
+    const NodeSnapshot *earlier = sameNodeIn(facts.investigated().baseline.snapshot, *facts.record(node));
+    return earlier && !earlier->groups.isEmpty();
 }
 
 QString differingLines(const ConfigChange &change)
@@ -213,7 +202,7 @@ const QVector<ConfigChange> &ConfigChanges::all() const
     m_all.emplace();
     for (const QString &node : facts().nodes()) {
         for (const Fact *change : facts().facts(node, FactRole::FileChanged)) {
-            const bool isRecent = ageOf(*change) < kDayMs && !isInBaseline(facts(), *change);
+            const bool isRecent = ageOf(*change) < kDayMs;
             for (const Component *reader :
                  isRecent ? readersOf(node, change->subject) : QVector<const Component *>()) {
                 m_all->append({node, reader, change, differencesIn(node, change->subject), false});
@@ -268,8 +257,11 @@ std::optional<ConfigChange> ConfigChanges::behind(const Symptom &symptom) const
     std::optional<ConfigChange> best;
     for (ConfigChange change : all()) {
         const QString vertex = vertexId(change.node, change.component->id);
+        const bool isNamedFile = change.differences.isEmpty() && symptom.error
+            && symptom.error->line.record.message.contains(change.change->subject);
         change.isOwn = vertex == symptom.vertex();
-        if (!symptom.isClusterWide && !m_impact.of({vertex}).contains(symptom.vertex())) {
+        if ((!symptom.isClusterWide && !m_impact.of({vertex}).contains(symptom.vertex()))
+            || (!isNamedFile && hasBaseline(facts(), change.node))) {
             continue;
         }
         if (symptom.error) {
@@ -285,18 +277,22 @@ std::optional<ConfigChange> ConfigChanges::behind(const Symptom &symptom) const
         const bool hasOwnError = symptom.error && !symptom.error->isSymptom()
             && symptom.error->errorPattern->ends
             && !Instance(m_catalog, change.node, *change.component).shows(change.change->subject);
-        change.isSpecific = change.isNarrow()
+        // It is narrow, or the node's last change and in the file of the component that fails.
+        const bool isSpecific = change.isNarrow()
             || (change.isOwn && isLatest(change)
                 && (hasOwnError
                     || (symptom.isDown() && !change.differences.isEmpty()
                         && !m_impact.isSecondary(symptom))));
         // A workload has reasons of its own, unless its pattern names the configuration that is responsible.
-        const bool isRelated = symptom.finding.health == Health::Failed
+        // And nearly everything on a node is below a network path.
+        const bool isRelated = (symptom.finding.health == Health::Failed && (change.isOwn || !symptom.isPath))
             || (symptom.error && change.isNarrow()
                 && anyGlobMatches(symptom.error->errorPattern->proof.in,
                                   change.differences.first().line.source.probe));
         const bool isRecent = ageOf(*change.change) < kHourMs || (change.isOwn && change.isNarrow());
-        if ((change.matchesError || (isRelated && isRecent)) && (!best || rank(change) > rank(*best))) {
+        // The age of a file alone supports nothing: it is as likely to be that of a fix.
+        if ((change.matchesError || (isRelated && isRecent && isSpecific))
+            && (!best || rank(change) > rank(*best))) {
             best = change;
         }
     }

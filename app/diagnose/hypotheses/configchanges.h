@@ -16,7 +16,6 @@ struct ConfigChange {
     const Fact *change = nullptr; ///< its subject is the file, its value the time
     QVector<ErrorMatch> differences;
     bool matchesError = false; ///< the error mentions the file or one of the differences
-    bool isSpecific = false; ///< it is narrow, or the node's last change and in the failing component's file
     bool isOwn = false; ///< the failing component itself reads the file
     std::optional<ErrorMatch> rejected = {}; ///< the only difference that the error mentions
 

@@ -44,12 +44,6 @@ bool namesApiObject(const ErrorMatch &line)
     return line.errorPattern->scope == Scope::Cluster && line.errorPattern->component.isEmpty();
 }
 
-/// Null unless the change names a setting. Points into `change`.
-const ConfigChange *namedSetting(const std::optional<ConfigChange> &change)
-{
-    return change && (change->isSpecific || change->matchesError) ? &*change : nullptr;
-}
-
 /// The file that a check read, or else its component.
 ObjectRef objectOf(const FactStore &facts, const Finding &finding)
 {
@@ -82,7 +76,8 @@ private:
                          const std::optional<ErrorMatch> &dependency) const;
     std::optional<Hypothesis> fromChange(const Symptom &symptom, const ConfigChange &change) const;
     std::optional<Hypothesis> fromCheck(const Symptom &symptom, const QStringList &checks) const;
-    bool isErrorTheCause(const Symptom &symptom, const ErrorMatch &error, const ConfigChange *setting) const;
+    bool isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
+                         const std::optional<ConfigChange> &setting) const;
 
     RuleEvaluator &m_eval;
     const ErrorCatalog &m_catalog;
@@ -176,7 +171,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     result.basis = observedOrLogged(symptom.isDown() && error.isClassified() && error.errorPattern->ends
                                     && !error.errorPattern->quotes
                                     && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe)));
-    if (change && (change->matchesError || (change->isSpecific && change->isOwn))) {
+    if (change && (change->matchesError || change->isOwn)) {
         result.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : result.setting;
         result.settingEvidence = evidenceOf(*change);
         result.change = change;
@@ -213,9 +208,7 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
     if (change.matchesError && !change.isNarrow()) {
         result.verdict.fault.error = shortenMessage(symptom.error->line.record.message);
     }
-    // A timestamp alone is as likely to be that of a fix, so it only supports a guess.
-    result.isCircumstantial =
-        !change.matchesError && (!change.isSpecific || (m_impact.isSecondary(symptom) && !symptom.isDown()));
+    result.isCircumstantial = !change.matchesError && m_impact.isSecondary(symptom) && !symptom.isDown();
     if (!result.isCircumstantial && (change.matchesError || change.isOwn)) {
         result.setting = settingsOf(change);
         result.change = change;
@@ -265,7 +258,7 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
 /// An error that names what to change is the cause, unless it only follows from a change to another
 /// component. The reason for an exit is the cause if a setting of the component itself has changed.
 bool Tracer::isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
-                             const ConfigChange *setting) const
+                             const std::optional<ConfigChange> &setting) const
 {
     if (error.namesCause() || (!error.errorPattern->quotes && !relatedState(symptom, error).isEmpty())) {
         const bool isPropagated = setting && !setting->isOwn && (setting->matchesError || !symptom.isDown());
@@ -300,7 +293,6 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
         error = inner->namesCause() ? inner : error;
     }
     const auto change = m_changes.behind(symptom);
-    const ConfigChange *setting = namedSetting(change);
     if (dependency && (isNodelessWorkload(symptom) || !m_impact.isSecondary(symptom))
         && !(error && error->namesCause() && (symptom.workload.isEmpty() || !dependency->isClassified()))
         && !(change && change->matchesError)) {
@@ -312,17 +304,17 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
             : std::nullopt;
     }
     if (auto unmet = fromCheck(symptom, checks)) {
-        if (setting && setting->isOwn && setting->isNarrow()) {
-            unmet->setting = settingsOf(*setting);
+        if (change && change->isOwn && change->isNarrow()) {
+            unmet->setting = settingsOf(*change);
             unmet->change = change;
-            unmet->settingEvidence = evidenceOf(*setting);
+            unmet->settingEvidence = evidenceOf(*change);
         }
         return unmet;
     }
-    if (error && isErrorTheCause(symptom, *error, setting)) {
+    if (error && isErrorTheCause(symptom, *error, change)) {
         return fromError(symptom, *error, change, dependency);
     }
-    if (auto unmet = symptom.isDown() && !setting && facts().isQueried(symptom.finding.node)
+    if (auto unmet = symptom.isDown() && !change && facts().isQueried(symptom.finding.node)
             ? fromCheck(symptom, {QStringLiteral("*")})
             : std::nullopt) {
         return unmet;

@@ -136,7 +136,10 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
             || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
             continue;
         }
-        const auto word = match(errorPattern, line, text);
+        const Component *only =
+            kind == Reason ? m_facts.knowledge().component(errorPattern.component) : nullptr;
+        const auto word =
+            only && only->log != line.source.probe ? std::nullopt : match(errorPattern, line, text);
         if (!word) {
             continue;
         }
