@@ -10,6 +10,7 @@
 #include "kube/containers.h"
 #include "kube/kinds.h"
 #include "report/changes/changesummary.h"
+#include "report/changes/workbench.h"
 #include "report/document/causepage.h"
 #include "report/summary/networksummary.h"
 #include "report/summary/preflightsummary.h"
@@ -60,6 +61,23 @@ QStringList dependencyLines(const CaseFormatter &words, const GraphVertex &verte
     return lines;
 }
 
+QStringList workbenchLines(const CaseFormatter &words, const QString &vertex)
+{
+    const Workbench bench = workbenchOf(vertex, words);
+    QStringList lines;
+    for (const DigestRow &row : bench.notableRows()) {
+        lines << u"Log of %1, %2 %3: %4"_s.arg(words.nodeName(row.source.node), row.time,
+                                               remarkOn(row, words.phrases()), row.message);
+    }
+    for (const NearbyChange &each : bench.changes) {
+        lines << u"Change: %1 %2 %3"_s.arg(each.title, each.detail, each.time).trimmed();
+    }
+    for (const RelatedRunbook &each : bench.runbooks) {
+        lines << u"Related runbook, not a verdict: [%1] %2"_s.arg(each.cause, each.title);
+    }
+    return lines;
+}
+
 } // namespace
 
 Result<QString> nodeIdByName(const Case &investigated, const QString &name)
@@ -97,6 +115,7 @@ Result<QString> describeComponent(const CaseFormatter &words, const QString &com
     const Diagnosis &diagnosis = words.input().diagnosis;
     QStringList lines;
     QStringList known;
+    const GraphVertex *worst = nullptr;
     for (const GraphVertex &each : diagnosis.vertices) {
         known << each.component;
         if (each.component == component && isSelected(each.node, node)) {
@@ -104,9 +123,10 @@ Result<QString> describeComponent(const CaseFormatter &words, const QString &com
                                            words.phrases().health(each.health), each.version,
                                            words.in(each.status))
                   << dependencyLines(words, each);
+            worst = worst && urgencyOf(worst->health) >= urgencyOf(each.health) ? worst : &each;
         }
     }
-    if (lines.isEmpty()) {
+    if (!worst) {
         known.removeDuplicates();
         return failure(ErrorCode::Malformed,
                        u"No such component here. The cluster has: "_s + known.join(u", "));
@@ -123,7 +143,7 @@ Result<QString> describeComponent(const CaseFormatter &words, const QString &com
             lines << quotedLines(words.quote(evidence));
         }
     }
-    return lines.join(u'\n');
+    return (lines + workbenchLines(words, worst->id)).join(u'\n');
 }
 
 QString listEvidence(const CaseFormatter &words, const QString &node)

@@ -202,7 +202,7 @@ QVector<Tool> toolCatalog(const QVector<Probe> &probes)
 {
     QVector<Tool> tools = builtInTools();
     for (const Probe &probe : probes) {
-        if (probe.wave != kToolWave) {
+        if (probe.wave != kToolWave || probe.suggest) {
             continue;
         }
         if (const Tool tool = toolOf(probe); std::ranges::count(tools, tool.name, &Tool::name) == 0) {

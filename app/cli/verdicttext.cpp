@@ -54,8 +54,9 @@ constexpr int kNotInSummary = 100;
 int rankInSummary(const DocumentPart &part, const Block &block, const Headline &headline)
 {
     static const QStringList order =
-        QStringLiteral("cycle proof unreached symptoms changes harmless steps next guesses causes "
-                       "appliedFixes unexplained other explanation coverage")
+        QStringLiteral(
+            "cycle proof unreached log symptoms changes harmless steps runbooks next guesses causes "
+            "appliedFixes unexplained other explanation coverage")
             .split(u' ');
     const bool hasCause = !headline.causeId.isEmpty();
     QString name = part.id.section(u'-', 0, 0);

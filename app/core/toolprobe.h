@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Probes that run only when an AI assistant calls them as a tool (ADR 31).
+// Probes that run only on request: a suggested one when the operator clicks Run, and any other when an AI
+// assistant calls it as a tool (ADR 31).
 
 #include <QtGlobal>
 

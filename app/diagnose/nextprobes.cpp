@@ -3,7 +3,11 @@
 
 #include "diagnose/nextprobes.h"
 
+#include "core/lists.h"
+#include "core/toolprobe.h"
 #include "diagnose/diagnose.h"
+#include "diagnose/vertices.h"
+#include "knowledge/probeofcommand.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,12 +27,15 @@ public:
 private:
     const FactStore &facts() const { return m_eval.facts(); }
     QString nodeToRunOn(const NextProbe &question) const;
+    bool isCollected(const NextProbe &question) const;
+    bool isOnlyInHealthyOutput(const EvidenceSet &evidenceSet) const;
     void add(const NextProbe &question, bool isDeciding = false);
     void addProbe(const QString &node, const QString &id, const LocalizedText &cause = {});
     void addQuestion(const QString &node, const Question &question);
     void suggestForCause(const CauseVerdict &cause);
     void suggestForSymptoms(const QStringList &nodes, qsizetype most, bool general = false);
     void suggestForWorkloads();
+    void suggestUncollected();
     void suggestLogProbe(const QString &node, const Component &component);
 
     RuleEvaluator &m_eval;
@@ -59,7 +66,17 @@ QString Suggester::nodeToRunOn(const NextProbe &question) const
     return question.node;
 }
 
-/// A deciding check stays open until its output confirms or excludes the cause. Nothing else is asked twice.
+bool Suggester::isCollected(const NextProbe &question) const
+{
+    const Probe *probe = facts().isQueried(question.node)
+        ? probeOfCommand(question.command, facts().record(question.node)->distribution, facts().knowledge())
+        : nullptr;
+    const Artifact *output = probe ? facts().investigated().artifact(question.node, probe->id) : nullptr;
+    return output && output->state == ArtifactState::Collected && !output->truncated;
+}
+
+/// In pasted text, a deciding check stays open until its output confirms or excludes the cause. Nothing else
+/// is asked twice.
 void Suggester::add(const NextProbe &question, bool isDeciding)
 {
     const auto includesCommand = [&](const NextProbe &each) {
@@ -77,7 +94,7 @@ void Suggester::add(const NextProbe &question, bool isDeciding)
     };
     if (!question.command.isEmpty() && std::ranges::none_of(facts().investigated().runs, providesOutput)
         && m_questions.size() < kMaxQuestions && std::ranges::none_of(m_questions, includesCommand)
-        && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand)) {
+        && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand) && !isCollected(question)) {
         m_questions.append(question);
         m_questions.last().node = nodeToRunOn(question);
     }
@@ -91,11 +108,25 @@ void Suggester::addProbe(const QString &node, const QString &id, const Localized
     }
 }
 
+/// A component that works logs errors too. They are no lead to the failure of another.
+bool Suggester::isOnlyInHealthyOutput(const EvidenceSet &evidenceSet) const
+{
+    const QVector<Evidence> evidence = m_eval.textRenderer().evidence(evidenceSet);
+    return !evidence.isEmpty() && std::ranges::all_of(evidence, [&](const Evidence &each) {
+        const Probe *probe = facts().knowledge().probe(each.source.probe);
+        const GraphVertex *vertex = probe
+            ? findBy(m_diagnosis.vertices, vertexId(each.source.node, probe->component), &GraphVertex::id)
+            : nullptr;
+        return facts().isQueried(each.source.node) && vertex && vertex->health == Health::Healthy;
+    });
+}
+
 void Suggester::addQuestion(const QString &node, const Question &question)
 {
     const TextRenderer &textRenderer = m_eval.textRenderer();
     if (const EvalResult answer = m_eval.evaluator().evaluate(question.condition, node);
-        answer.truth == Truth::True) {
+        answer.truth == Truth::True
+        && !(question.confirms.isEmpty() && isOnlyInHealthyOutput(answer.evidenceSet))) {
         add({node,
              textRenderer.fillCommand(textRenderer.commandForNode(question.ask, node), node, {},
                                       answer.evidenceSet),
@@ -150,6 +181,23 @@ void Suggester::suggestForWorkloads()
     }
 }
 
+/// What a diagnosis leaves out because it is not about Kubernetes, on the node with the deepest failure.
+void Suggester::suggestUncollected()
+{
+    const auto depth = [&](const GraphVertex &each) {
+        return std::tuple(!facts().isQueried(each.node), each.health != Health::Failed,
+                          each.health != Health::Degraded,
+                          facts().knowledge().component(each.component)->layer);
+    };
+    const auto deepest = std::ranges::min_element(m_diagnosis.vertices, {}, depth);
+    for (const Probe &probe : facts().knowledge().probes()) {
+        if (probe.wave == kToolWave && deepest != m_diagnosis.vertices.cend()
+            && facts().isQueried(deepest->node)) {
+            addProbe(deepest->node, probe.id);
+        }
+    }
+}
+
 /// A container that never started has no log. The service that starts it says why.
 void Suggester::suggestLogProbe(const QString &node, const Component &component)
 {
@@ -192,9 +240,10 @@ QVector<NextProbe> Suggester::run()
     if (m_questions.isEmpty() && first.confidence != Confidence::Likely) {
         suggestForWorkloads();
     }
-    // A live node has run most of these, but another diagnosis would only collect the same data again.
+    // Another diagnosis would only collect the same data again.
     if (m_diagnosis.overall == Overall::Failures && first.confidence != Confidence::Likely) {
         suggestForSymptoms(live, 1);
+        suggestUncollected();
     }
     suggestForSymptoms(pasted, first.confidence == Confidence::Likely ? 0 : 3, true);
     return m_questions;

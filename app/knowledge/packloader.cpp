@@ -241,7 +241,7 @@ void PackLoader::readProbe(const Cursor &at)
     result.wave = at.integer("wave", 1, 1, kToolWave);
     result.title = templates().sentence(at, "title", Presence::Required, {});
     result.ask = at.text("ask");
-    result.suggest = at.flag("suggest", true);
+    result.suggest = at.flag("suggest", result.wave != kToolWave);
     result.run = at.lines("run");
     if (at.has("run") && at.child("run").json().is_array() && result.run.trimmed().isEmpty()) {
         at.child("run").error(QStringLiteral("nothing to run"));

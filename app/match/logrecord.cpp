@@ -88,7 +88,7 @@ bool indicatesFailure(StringPiece body)
     return body.starts_with("msg=\"Failed to ") || body.starts_with("msg=\"Waiting to retrieve ");
 }
 
-bool readLevelled(StringPiece text, LogRecord &record)
+bool readLevelled(StringPiece text, InfoMessages info, LogRecord &record)
 {
     static const std::array<RE2, 5> forms{
         RE2(R"re(([IWEF])\d{4} \d\d:\d\d[^\]]*\] ?)re", lineOptions()),
@@ -103,7 +103,9 @@ bool readLevelled(StringPiece text, LogRecord &record)
             if (record.severity == Severity::Info && indicatesFailure(text)) {
                 record.severity = Severity::Warning;
             }
-            record.message = record.severity == Severity::Info ? QString() : messageOf(text);
+            if (record.severity != Severity::Info || info == InfoMessages::Kept) {
+                record.message = messageOf(text);
+            }
             return true;
         }
     }
@@ -150,7 +152,7 @@ void readUnstructured(StringPiece text, LogRecord &record)
 
 } // namespace
 
-LogRecord logRecord(QByteArrayView line)
+LogRecord logRecord(QByteArrayView line, InfoMessages info)
 {
     static const RE2 prefix(
         R"re(\S+ std(?:out|err) [FP] ?|(?:(?:\w{3} +\d+ [\d:.]+|\d{4}-\S+) \S+ )?([\w.()-]+)\[\d+\]: ?|\w{3} +\d+ [\d:.]+ \S+ ([\w.-]+): ?)re",
@@ -170,7 +172,7 @@ LogRecord logRecord(QByteArrayView line)
     if (inner) {
         text = StringPiece(inner->constData(), std::size_t(inner->size()));
     }
-    if (!readLevelled(text, record) && (hasPrefix || !readEvent(text, record))) {
+    if (!readLevelled(text, info, record) && (hasPrefix || !readEvent(text, record))) {
         readUnstructured(text, record);
     }
     // Since 1.23, Kubernetes binaries exit with a plain error (component-base/cli/run.go).

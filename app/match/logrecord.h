@@ -21,12 +21,15 @@ struct LogRecord {
     };
     Severity severity = Severity::Trace;
     QString program; ///< as the journal names it; else empty
-    QString message; ///< "what failed: why", without time, source or escapes; empty for Trace and Info
+    QString message; ///< "what failed: why", without time, source or escapes; empty for Trace
     bool isEvent = false; ///< then the message begins with the event's reason
     int repeats = 1; ///< the event's reported repeat count
 };
 
-LogRecord logRecord(QByteArrayView line);
+/// Most lines are informational, and no rule reads those.
+enum class InfoMessages { Skipped, Kept };
+
+LogRecord logRecord(QByteArrayView line, InfoMessages info = InfoMessages::Skipped);
 
 /// Short enough for a sentence. Go's errors grow at the front: the reason is at the end.
 QString shortenMessage(QString message);

@@ -14,9 +14,10 @@ gordian_add_module(report
             summary/graphsummary.cpp summary/headline.cpp summary/impactsummary.cpp summary/incident.cpp
             summary/leadingsymptom.cpp summary/manualsteps.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
             summary/postmortem.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp
+            changes/logdigest.cpp changes/workbench.cpp
             summary/verticesdown.cpp summary/workloadsummary.cpp
     LINK gordian_core gordian_knowledge gordian_drawing gordian_casefile gordian_network gordian_overview
-    PRIVATE_LINK gordian_kube Qt6::Gui)
+    PRIVATE_LINK gordian_kube gordian_match Qt6::Gui)
 
 # Reports have separate translations: an English window may write a report in Russian.
 qt_add_lrelease(gordian_report

@@ -10,7 +10,6 @@ probes:
     wave: 5
     title: 'Read a Kubernetes, runtime, CNI, systemd or kernel configuration file'
     ask: gordianctl mcp
-    suggest: false
     run: !file read-file.sh
     seconds: 20
 
@@ -20,7 +19,6 @@ probes:
     wave: 5
     title: 'List a configuration directory, with modes and modification times'
     ask: gordianctl mcp
-    suggest: false
     run: !file list-directory.sh
     seconds: 20
 
@@ -30,7 +28,6 @@ probes:
     wave: 5
     title: 'Show the subject, issuer, names and validity of a certificate file'
     ask: gordianctl mcp
-    suggest: false
     run: !file inspect-certificate.sh
     seconds: 20
 
@@ -40,7 +37,6 @@ probes:
     wave: 5
     title: 'Show the state, limits, files and latest log of a systemd unit'
     ask: gordianctl mcp
-    suggest: false
     run: !file inspect-unit.sh
     seconds: 20
 
@@ -50,7 +46,6 @@ probes:
     wave: 5
     title: 'Show the listeners, connections and firewall rules of a port'
     ask: gordianctl mcp
-    suggest: false
     run: !file inspect-port.sh
     seconds: 20
 
@@ -60,7 +55,6 @@ probes:
     wave: 5
     title: 'List API objects, or show one as YAML, through a control plane node; never Secrets'
     ask: gordianctl mcp
-    suggest: false
     run: !file get-api-object.sh
     seconds: 20
 
@@ -70,7 +64,6 @@ probes:
     wave: 5
     title: 'Read the latest log of a pod from its node, by name or name prefix; works without the API server'
     ask: gordianctl mcp
-    suggest: false
     run: !file read-pod-log.sh
     syntax: klog
     seconds: 20
@@ -81,6 +74,5 @@ probes:
     wave: 5
     title: 'Show one topic of a node: processes, units, images, mounts, network, firewall, sysctls or cgroups'
     ask: gordianctl mcp
-    suggest: false
     run: !file inspect-host.sh
     seconds: 20

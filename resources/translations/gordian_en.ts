@@ -169,6 +169,16 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::ClusterDialogs</name>
+    <message numerus="yes">
+        <source>For %n day(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::ClusterRows</name>
     <message numerus="yes">
         <source>%n day(s) ago</source>

@@ -1526,6 +1526,42 @@
         <source>They keep the baseline fresh and report each new finding once, while Gordian is open or in the tray. They never prompt and never fix.</source>
         <translation>Пока Gordian открыт или свёрнут в трей, они обновляют эталон и один раз сообщают о каждой новой проблеме. Они ничего не спрашивают и не исправляют.</translation>
     </message>
+    <message>
+        <source>Finding</source>
+        <translation>Находка</translation>
+    </message>
+    <message>
+        <source>The last check has no warnings</source>
+        <translation>В последней проверке нет предупреждений</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Срок</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %n day(s)</source>
+        <translation>
+            <numerusform>На %n день</numerusform>
+            <numerusform>На %n дня</numerusform>
+            <numerusform>На %n дней</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Причина</translation>
+    </message>
+    <message>
+        <source>Silence a finding of %1</source>
+        <translation>Отключить уведомление для %1</translation>
+    </message>
+    <message>
+        <source>Scheduled checks do not report it until the silence ends. An outage cannot be silenced.</source>
+        <translation>Плановые проверки не сообщают о нём до конца срока. Уведомление об отказе отключить нельзя.</translation>
+    </message>
+    <message>
+        <source>Silence</source>
+        <translation>Отключить</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::ClusterRows</name>
@@ -1734,6 +1770,10 @@
     <message>
         <source>&amp;Schedule…</source>
         <translation>&amp;Расписание…</translation>
+    </message>
+    <message>
+        <source>S&amp;ilence a finding…</source>
+        <translation>Отключить &amp;уведомление…</translation>
     </message>
 </context>
 <context>
@@ -2034,6 +2074,17 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::DiagnosisPane</name>
+    <message>
+        <source>Workbench</source>
+        <translation>Разбор</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Граф</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::DiagnosisViews</name>
     <message>
         <source>No findings yet</source>
@@ -2058,6 +2109,21 @@
     <message>
         <source>Try the demo node</source>
         <translation>Запустить демо</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::DigestPanel</name>
+    <message>
+        <source>Last log lines</source>
+        <translation>Последние строки журнала</translation>
+    </message>
+    <message>
+        <source>New only</source>
+        <translation>Только новые</translation>
+    </message>
+    <message>
+        <source>Open the log</source>
+        <translation>Открыть лог</translation>
     </message>
 </context>
 <context>
@@ -5464,6 +5530,53 @@ file:    %5, line %6</source>
     <message>
         <source>Chan&amp;ges</source>
         <translation>Из&amp;менения</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::WorkbenchView</name>
+    <message>
+        <source>Workbench</source>
+        <translation>Разбор</translation>
+    </message>
+    <message>
+        <source>Changes near it</source>
+        <translation>Изменения рядом</translation>
+    </message>
+    <message>
+        <source>All %1</source>
+        <translation>Все (%1)</translation>
+    </message>
+    <message>
+        <source>Related runbooks</source>
+        <translation>Похожие инструкции</translation>
+    </message>
+    <message>
+        <source>Next check</source>
+        <translation>Следующая проверка</translation>
+    </message>
+    <message>
+        <source>Gordian has every output that it knows to ask for</source>
+        <translation>Gordian уже получил все данные, которые умеет запрашивать</translation>
+    </message>
+    <message>
+        <source>Paste the output here</source>
+        <translation>Вставьте вывод сюда</translation>
+    </message>
+    <message>
+        <source>Quote found in the evidence</source>
+        <translation>Цитата найдена в данных</translation>
+    </message>
+    <message>
+        <source>Quote not found in the evidence</source>
+        <translation>Цитата не найдена в данных</translation>
+    </message>
+    <message>
+        <source>Second opinion</source>
+        <translation>Второе мнение</translation>
+    </message>
+    <message>
+        <source>From %1; not verified, and does not change the diagnosis</source>
+        <translation>Ответ %1; не проверен и не меняет диагноз</translation>
     </message>
 </context>
 <context>

@@ -1953,10 +1953,6 @@
         <translation>Остановлено на %1%</translation>
     </message>
     <message>
-        <source>Fix rolled back at the user&apos;s request: %1</source>
-        <translation>Выполнен откат исправления по запросу пользователя: %1</translation>
-    </message>
-    <message>
         <source>Data collected before the fix: %1</source>
         <translation>Данные собраны до исправления: %1</translation>
     </message>
@@ -2263,10 +2259,6 @@
     <message>
         <source>%1; same for the other nodes</source>
         <translation>%1; на остальных узлах то же</translation>
-    </message>
-    <message>
-        <source>%1 to review the output (Gordian found no cause in it): %2</source>
-        <translation>%1, чтобы изучить вывод (Gordian не нашёл в нём причину): %2</translation>
     </message>
     <message>
         <source>output is inconclusive</source>
@@ -3143,6 +3135,82 @@
     <message>
         <source>Differs from %1</source>
         <translation>Отличается от %1</translation>
+    </message>
+    <message>
+        <source>The case has no log of %1</source>
+        <translation>Журнал не собран: %1</translation>
+    </message>
+    <message>
+        <source>no healthy log to compare with</source>
+        <translation>нет исправного журнала для сравнения</translation>
+    </message>
+    <message>
+        <source>compared with the check of %1</source>
+        <translation>в сравнении с проверкой от %1</translation>
+    </message>
+    <message>
+        <source>compared with %1, which is healthy</source>
+        <translation>в сравнении с исправным узлом %1</translation>
+    </message>
+    <message>
+        <source>The node booted</source>
+        <translation>Узел загрузился</translation>
+    </message>
+    <message>
+        <source>modified; the earlier content is not known</source>
+        <translation>изменён; прежнее содержимое неизвестно</translation>
+    </message>
+    <message>
+        <source>None since %1</source>
+        <translation>Нет с %1</translation>
+    </message>
+    <message>
+        <source>Since %1</source>
+        <translation>С %1</translation>
+    </message>
+    <message>
+        <source>None known, without an earlier check</source>
+        <translation>Неизвестны: нет прежней проверки</translation>
+    </message>
+    <message>
+        <source>Has a message like “%1”</source>
+        <translation>Содержит сообщение, похожее на «%1»</translation>
+    </message>
+    <message>
+        <source>Some of its signs are present</source>
+        <translation>Есть некоторые её признаки</translation>
+    </message>
+    <message>
+        <source>None that is not ruled out</source>
+        <translation>Подходящих нет</translation>
+    </message>
+    <message>
+        <source>Similar symptoms, not a verdict</source>
+        <translation>Похожие симптомы, не диагноз</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Новое</translation>
+    </message>
+    <message>
+        <source>Also when healthy</source>
+        <translation>Было и без сбоя</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>Журнал: %1</translation>
+    </message>
+    <message>
+        <source>Related runbooks, not a verdict</source>
+        <translation>Похожие инструкции (не диагноз)</translation>
+    </message>
+    <message>
+        <source>Last log lines</source>
+        <translation>Последние строки журнала</translation>
+    </message>
+    <message>
+        <source>Fix rolled back: %1</source>
+        <translation>Исправление отменено: %1</translation>
     </message>
 </context>
 </TS>

@@ -93,9 +93,10 @@ ChangeList::ChangeList(QWidget *parent) : QTreeWidget(parent)
     });
 }
 
-void ChangeList::setSections(const QVector<ChangeSection> &sections)
+void ChangeList::setSections(const QVector<ChangeSection> &sections, const QString &wanted)
 {
-    const QString kept = currentItem() ? currentItem()->data(0, ChangeIdRole).toString() : QString();
+    const QString kept =
+        currentItem() && wanted.isEmpty() ? currentItem()->data(0, ChangeIdRole).toString() : wanted;
     {
         const QSignalBlocker quiet(this); // its indexes refer to the previous sections
         clear();

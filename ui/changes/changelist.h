@@ -17,8 +17,9 @@ class ChangeList : public QTreeWidget {
 public:
     explicit ChangeList(QWidget *parent);
 
-    /// Keeps the selection if its change is still there, and else selects the first that is not folded.
-    void setSections(const QVector<ChangeSection> &sections);
+    /// Selects the change `wanted`, or else keeps the selection, or else selects the first that is not
+    /// folded.
+    void setSections(const QVector<ChangeSection> &sections, const QString &wanted = {});
 
 signals:
     /// Indexes in `sections` and in the changes of that section; both are -1 if nothing is selected.

@@ -153,6 +153,20 @@ void ChangesPage::refresh()
     applyFilter();
 }
 
+void ChangesPage::select(const QString &id)
+{
+    for (std::size_t view = 0; view < m_summaries.size(); ++view) {
+        if (std::ranges::any_of(m_summaries.at(view).unfolded(),
+                                [&](const ReportedChange &each) { return each.first.id == id; })) {
+            m_node->setCurrentIndex(0);
+            m_kind->setCurrentIndex(0);
+            m_tabs->setCurrent(int(view));
+            m_list->setSections(m_shown, id);
+            return;
+        }
+    }
+}
+
 void ChangesPage::applyFilter()
 {
     const ChangeSummary &summary = m_summaries.at(std::size_t(m_tabs->current()));

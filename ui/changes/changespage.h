@@ -38,6 +38,9 @@ class ChangesPage : public QWidget {
 public:
     ChangesPage(Investigation &investigation, ClusterTracker &tracker, Language &language, QWidget *parent);
 
+    /// By AssessedChange::id, on its tab and without filters. Does nothing if it is not listed.
+    void select(const QString &id);
+
 signals:
     void fixRequested(const QString &cause, const QString &node);
     void evidenceRequested(const gordian::SourceRef &source);

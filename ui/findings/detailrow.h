@@ -32,6 +32,8 @@ struct DetailLink {
         Terminal,
         Restart, ///< the component `id`
         Run, ///< the probe `id`
+        Change, ///< `id`; empty: all
+        Runbook, ///< of the cause `id`
     };
     Kind kind = Kind::None;
     QString id = {};

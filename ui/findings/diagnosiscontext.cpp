@@ -4,10 +4,10 @@
 #include "findings/diagnosiscontext.h"
 
 #include "core/lists.h"
+#include "knowledge/probeofcommand.h"
+#include "report/changes/workbench.h"
 #include "report/summary/headline.h"
 #include "report/summary/impactsummary.h"
-
-#include <QRegularExpression>
 
 namespace gordian::ui {
 
@@ -20,7 +20,8 @@ DiagnosisContext::DiagnosisContext(const FindingsContent &source, std::shared_pt
       diagnosis(content.diagnosisPhase == DiagnosisPhase::InProgress || wasStopped(content.shown)
                     ? withConfirmedCausesOnly(content.diagnosis)
                     : content.diagnosis),
-      cards(componentCards(diagnosis, *phrases))
+      cards(componentCards(diagnosis, *phrases)),
+      deepestFailure(workbenchSubject(narrative, words))
 {
 }
 
@@ -38,19 +39,10 @@ QSet<QString> DiagnosisContext::affectedBy(const ReportedCause &cause) const
 SuggestedCommand DiagnosisContext::command(const QString &node, const QString &text) const
 {
     const NodeRecord *record = content.shown.node(node);
-    if (text.isEmpty() || !record || !content.connected.contains(node)) {
-        return {text};
-    }
-    static const QRegularExpression filter(QStringLiteral(R"( \| grep [\w -]+$)"));
-    const QString unfiltered = QString(text).remove(filter);
-    const Distribution &distribution = content.knowledge.distribution(record->distribution);
-    for (const Probe &probe : content.knowledge.probes()) {
-        const QString manual = distribution.filled(distribution.adaptedCommand(probe.ask));
-        if (!manual.isEmpty() && (manual == text || manual == unfiltered)) {
-            return {text, {DetailLink::Kind::Run, probe.id, node}};
-        }
-    }
-    return {text};
+    const Probe *probe = record && content.connected.contains(node)
+        ? probeOfCommand(text, record->distribution, content.knowledge)
+        : nullptr;
+    return {text, probe ? DetailLink{DetailLink::Kind::Run, probe->id, node} : DetailLink()};
 }
 
 QString withCapital(const QString &text)

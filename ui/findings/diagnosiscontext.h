@@ -31,6 +31,7 @@ public:
     const Narrative narrative;
     const Diagnosis diagnosis; ///< without the causes that the narrative withholds
     const QVector<ComponentCard> cards;
+    const QString deepestFailure; ///< the vertex that the workbench opens on; empty: there is no workbench
 };
 
 QString withCapital(const QString &text);

@@ -5,7 +5,6 @@
 
 #include "findings/findingsview.h"
 #include "findings/followup.h"
-#include "findings/pastedtextview.h"
 #include "session/investigation.h"
 #include "shared/language.h"
 
@@ -52,11 +51,7 @@ FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWi
 
 void FindingsPage::connectFollowUp()
 {
-    const auto notify = [this](Health tone, const QString &text) {
-        if (PastedTextView *pasted = m_view->pastedText()) {
-            pasted->setNotice(tone, text);
-        }
-    };
+    const auto notify = [this](Health tone, const QString &text) { m_view->setNotice(tone, text); };
     connect(m_view, &FindingsView::textAdded, m_followUp, &FollowUp::addText);
     connect(m_view, &FindingsView::fileAdded, m_followUp, &FollowUp::addFile);
     connect(&m_language, &Language::changed, this, [notify] { notify(Health::Unknown, {}); });
@@ -114,7 +109,7 @@ void FindingsPage::showEvent(QShowEvent *)
 
 bool FindingsPage::isSettled() const
 {
-    return !m_followUp->isBusy();
+    return !m_followUp->isBusy() && m_view->isSettled();
 }
 
 void FindingsPage::showNode(const QString &node)

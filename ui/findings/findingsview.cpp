@@ -6,7 +6,6 @@
 #include "core/text/join.h"
 #include "evidence/evidenceview.h"
 #include "findings/causedetails.h"
-#include "findings/changesbar.h"
 #include "findings/detaillist.h"
 #include "findings/findingspanel.h"
 #include "findings/inspector.h"
@@ -14,6 +13,7 @@
 #include "findings/paintedbutton.h"
 #include "findings/pastedtextview.h"
 #include "findings/verdictbanner.h"
+#include "findings/workbench/diagnosispane.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
 #include "report/summary/annotatedtext.h"
@@ -68,12 +68,11 @@ QStringList unreachableIds(const Narrative &narrative)
 FindingsView::FindingsView(QWidget *parent)
     : QWidget(parent),
       m_layers(new QStackedWidget(this)),
-      m_main(new Panel(m_layers)),
-      m_banner(new VerdictBanner(QStringLiteral("verdict"), m_main)),
+      m_main(new DiagnosisPane(m_layers)),
+      m_banner(m_main->banner()),
       m_asText(namedButton(QStringLiteral("findingsAsText"), m_banner)),
       m_openDrawer(namedButton(QStringLiteral("findingsDetails"), m_banner)),
-      m_changes(new ChangesBar(m_main)),
-      m_graph(new GraphPanel(m_main)),
+      m_graph(m_main->graph()),
       m_detailsPanel(new Panel(m_layers)),
       m_details(new DetailList(m_detailsPanel)),
       m_detailsScroller(verticalScroller(m_details)),
@@ -86,19 +85,13 @@ FindingsView::FindingsView(QWidget *parent)
     build();
     setContent({}, std::make_shared<const Phrases>(QString()));
     connectSignals();
-    m_graph->installEventFilter(this);
 }
 
 void FindingsView::build()
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-    m_banner->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     m_banner->addTool(m_asText);
     m_banner->addTool(m_openDrawer);
-    m_main->body()->addWidget(m_banner);
-    m_main->body()->addWidget(makeSeparator(m_main));
-    m_main->body()->addWidget(m_changes);
-    m_main->body()->addWidget(m_graph, 1);
     m_layers->addWidget(m_main);
     m_detailsScroller->setObjectName(QStringLiteral("verdictDetails"));
     m_evidencePanel->body()->setContentsMargins(kSpaceXs, kSpaceXs, kSpaceXs, kSpaceXs);
@@ -122,12 +115,19 @@ void FindingsView::build()
 
 void FindingsView::connectSignals()
 {
-    connect(m_banner, &VerdictBanner::activated, this, &FindingsView::follow);
+    connect(m_main, &DiagnosisPane::activated, this, &FindingsView::follow);
+    connect(m_main, &DiagnosisPane::textAdded, this, &FindingsView::textAdded);
+    connect(m_main, &DiagnosisPane::fileAdded, this, &FindingsView::fileAdded);
+    connect(m_main, &DiagnosisPane::contentResized, this, [this] {
+        if (m_isDrawerOpen) {
+            QMetaObject::invokeMethod(this, &FindingsView::arrange, Qt::QueuedConnection);
+        }
+    });
     connect(m_details, &DetailList::activated, this, &FindingsView::follow);
     connect(m_inspector, &Inspector::activated, this, &FindingsView::follow);
     connect(m_inspector, &Inspector::closeRequested, this, [this] {
         select({});
-        m_layers->currentWidget() == m_main ? m_graph->focusContent() : m_layers->currentWidget()->setFocus();
+        m_layers->currentWidget() == m_main ? m_main->focusContent() : m_layers->currentWidget()->setFocus();
     });
     connect(m_asText, &QPushButton::clicked, this, [this] { follow({DetailLink::Kind::PastedText}); });
     connect(m_openDrawer, &QPushButton::clicked, this, [this] {
@@ -171,13 +171,16 @@ void FindingsView::setContent(const FindingsContent &content, std::shared_ptr<co
 {
     m_context = std::make_unique<const DiagnosisContext>(content, std::move(phrases));
     const DiagnosisContext &context = *m_context;
-    m_banner->setVerdict(Verdict::of(context));
-    m_changes->setChanges(content.changes, content.names, *context.phrases);
-    m_graph->setDiagnosis(context.diagnosis, {content.names.nodes}, *context.phrases);
+    m_main->setContext(context);
     m_findings->setFindings(listedChecks(context), content.names, *context.phrases);
     m_findingsPanel->setTitle(tr("All checks"));
     m_inspector->setOtherIssues(InspectorPage::otherIssues(context));
-    m_inspector->setPage(InspectorPage::of(context, m_inspector->page().subject));
+    DetailLink subject = m_inspector->page().subject;
+    if (std::exchange(m_openedOn, context.deepestFailure) != context.deepestFailure && subject.isNull()
+        && m_main->showsWorkbench()) {
+        subject = {DetailLink::Kind::Vertex, context.deepestFailure};
+    }
+    m_inspector->setPage(InspectorPage::of(context, subject));
     for (QPushButton *back : std::as_const(m_backButtons)) {
         showButton(back, tr("Back"));
     }
@@ -196,7 +199,8 @@ void FindingsView::resetSelection()
     m_layers->setCurrentWidget(m_main);
     delete std::exchange(m_text, nullptr);
     m_findings->startFresh();
-    m_graph->startFresh();
+    m_openedOn.clear();
+    m_main->startFresh();
     select({});
 }
 
@@ -248,9 +252,9 @@ void FindingsView::arrange()
     const int side = std::max(kInspectorWidth, m_inspector->minimumSizeHint().width() - kSpaceSm) + kSpaceSm;
     m_layers->setGeometry(0, 0, width() - (isDocked ? side : 0), height());
     const bool hasDrawer = isCompact && m_isDrawerOpen && top == m_main;
-    m_graph->setContentsMargins(0, 0, hasDrawer ? side + kSpaceSm : 0, 0);
+    m_main->content()->setContentsMargins(0, 0, hasDrawer ? side + kSpaceSm : 0, 0);
     const int inset = isCompact ? kSpaceSm : 0;
-    const int y = isCompact ? m_graph->y() + inset : 0;
+    const int y = isCompact ? m_main->content()->mapTo(m_main, QPoint()).y() + inset : 0;
     m_inspector->setGeometry(width() - side - inset, y, side, height() - y - inset);
     m_inspector->setDrawer(isCompact);
     m_inspector->setVisible(isDocked || hasDrawer);
@@ -273,8 +277,6 @@ void FindingsView::follow(DetailLink link)
 {
     using Kind = DetailLink::Kind;
     switch (link.kind) {
-    case Kind::None:
-        break;
     case Kind::Vertex:
     case Kind::Node:
     case Kind::Graph:
@@ -282,6 +284,9 @@ void FindingsView::follow(DetailLink link)
         m_backStack.clear();
         m_detailsSubject = {};
         m_prefersText = link.kind == Kind::PastedText;
+        if (link.kind == Kind::Node || link.kind == Kind::Graph) {
+            m_main->showGraph();
+        }
         updateBaseLayer();
         select(link);
         if (m_layers->currentWidget() == m_text) {
@@ -305,6 +310,16 @@ void FindingsView::follow(DetailLink link)
         m_findings->showAll();
         focusSearch();
         break;
+    default:
+        request(link);
+    }
+}
+
+/// For the links that lead out of this view.
+void FindingsView::request(const DetailLink &link)
+{
+    using Kind = DetailLink::Kind;
+    switch (link.kind) {
     case Kind::Fix:
         emit fixRequested(link.id, link.node);
         break;
@@ -329,6 +344,14 @@ void FindingsView::follow(DetailLink link)
     case Kind::Run:
         emit runRequested(link.node, link.id);
         break;
+    case Kind::Change:
+        emit changeRequested(link.id);
+        break;
+    case Kind::Runbook:
+        emit runbookRequested(link.id);
+        break;
+    default:
+        break;
     }
 }
 
@@ -341,9 +364,9 @@ void FindingsView::select(const DetailLink &subject)
     }
     m_inspector->setPage(InspectorPage::of(*m_context, resolved));
     m_isDrawerOpen = !m_inspector->page().subject.isNull();
-    const QSignalBlocker blocker(m_graph);
-    m_graph->setCurrent(m_inspector->page().subject.id);
+    m_main->setCurrent(m_inspector->page().subject.id);
     if (subject.kind == DetailLink::Kind::Node) {
+        const QSignalBlocker blocker(m_graph);
         m_graph->view()->showGroup(subject.node);
     }
     arrange();
@@ -371,6 +394,11 @@ bool FindingsView::isEvidenceOpen() const
     return m_layers->currentWidget() == m_evidencePanel;
 }
 
+bool FindingsView::isSettled() const
+{
+    return m_main->isSettled();
+}
+
 void FindingsView::pushLayer(QWidget *layer)
 {
     m_backStack.append(Covered{m_layers->currentWidget(), QApplication::focusWidget()});
@@ -392,7 +420,7 @@ void FindingsView::goBack()
     if (below.focus && below.focus->isVisible()) {
         below.focus->setFocus();
     } else if (below.layer == m_main) {
-        m_graph->focusContent();
+        m_main->focusContent();
     } else {
         below.layer->setFocus();
     }
@@ -410,6 +438,14 @@ void FindingsView::stepFinding(int by)
 {
     m_findings->step(by);
     pushLayer(m_findingsPanel);
+}
+
+void FindingsView::setNotice(Health tone, const QString &text)
+{
+    m_main->setNotice(tone, text);
+    if (m_text) {
+        m_text->setNotice(tone, text);
+    }
 }
 
 void FindingsView::copyAsMarkdown()
@@ -453,18 +489,10 @@ void FindingsView::keyPressEvent(QKeyEvent *event)
         goBack();
     } else if (event->key() == Qt::Key_Escape && m_isDrawerOpen) {
         select({});
-        m_graph->focusContent();
+        m_main->focusContent();
     } else {
         QWidget::keyPressEvent(event);
     }
-}
-
-bool FindingsView::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() == QEvent::Resize && m_isDrawerOpen) {
-        QMetaObject::invokeMethod(this, &FindingsView::arrange, Qt::QueuedConnection);
-    }
-    return QWidget::eventFilter(watched, event);
 }
 
 void FindingsView::resizeEvent(QResizeEvent *)

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The verdict above the graph, with the inspector beside them; or pasted text with its hypotheses. Evidence,
-// explanations and the list of all checks open on top and close with Escape. Depends on a case and a
-// diagnosis, not an investigation, so an opened case, a test and a live run look alike. Owned by the page;
-// GUI thread.
+// The verdict above the graph or the workbench, with the inspector beside them; or pasted text with its
+// hypotheses. Evidence, explanations and the list of all checks open on top and close with Escape. Depends on
+// a case and a diagnosis, not an investigation, so an opened case, a test and a live run look alike. Owned by
+// the page; GUI thread.
 
 #include "findings/componentmenu.h"
 #include "findings/diagnosiscontext.h"
@@ -19,8 +19,8 @@ class QStackedWidget;
 
 namespace gordian::ui {
 
-class ChangesBar;
 class DetailList;
+class DiagnosisPane;
 class EvidenceView;
 class FindingsPanel;
 class GraphPanel;
@@ -45,8 +45,10 @@ public:
     /// For output that is not part of the case.
     void openOutput(const Artifact &artifact, const SourceRef &source);
     bool isEvidenceOpen() const;
+    bool isSettled() const;
     /// Selects the next check in the list of all checks, or with -1 the previous one.
     void stepFinding(int by);
+    void setNotice(Health tone, const QString &text); ///< about pasted output
     void copyAsMarkdown();
     void focusSearch();
     /// Closes the top layer.
@@ -70,17 +72,19 @@ signals:
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
     void runRequested(const QString &node, const QString &probe);
+    void changeRequested(const QString &id); ///< empty: all
+    void runbookRequested(const QString &causeId);
     void textAdded(const QString &text);
     void fileAdded(const QString &path);
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
     void build();
     void connectSignals();
+    void request(const DetailLink &link);
     void select(const DetailLink &subject);
     void showMenu(const ComponentMenu::Target &target, const QPoint &where);
     void pushLayer(QWidget *layer);
@@ -91,13 +95,13 @@ private:
     std::unique_ptr<const DiagnosisContext> m_context; ///< never null
     std::optional<bool> m_prefersText; ///< the user's choice between pasted text and the graph
     bool m_isDrawerOpen = false;
+    QString m_openedOn; ///< the deepest failure, once the inspector has shown it
     DetailLink m_detailsSubject;
     QStackedWidget *m_layers;
-    Panel *m_main;
+    DiagnosisPane *m_main;
     VerdictBanner *m_banner;
     QPushButton *m_asText;
     QPushButton *m_openDrawer;
-    ChangesBar *m_changes;
     GraphPanel *m_graph;
     Panel *m_detailsPanel;
     DetailList *m_details;

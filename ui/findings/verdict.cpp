@@ -107,6 +107,16 @@ Verdict Verdict::ofText(const DiagnosisContext &context)
     return verdict;
 }
 
+Verdict Verdict::ofWorkbench(const DiagnosisContext &context)
+{
+    Verdict verdict = of(context);
+    if (context.narrative.headline.next.kind == NextStep::Kind::Ask) {
+        verdict.advice.clear();
+        verdict.command = {};
+    }
+    return verdict;
+}
+
 void Verdict::setCause(const DiagnosisContext &context)
 {
     const auto &causes = context.narrative.causes;

@@ -29,6 +29,8 @@ public:
     static Verdict of(const DiagnosisContext &context);
     /// Beside pasted text, which shows the evidence, the chain and the next command separately.
     static Verdict ofText(const DiagnosisContext &context);
+    /// Above the workbench, which has the next check.
+    static Verdict ofWorkbench(const DiagnosisContext &context);
 
     QString scope;
     QString caveat;

@@ -100,6 +100,12 @@ void VerdictBanner::addTool(QWidget *tool)
     m_top->insertWidget(m_top->indexOf(m_why), tool);
 }
 
+void VerdictBanner::addRow(QWidget *row)
+{
+    auto *column = static_cast<QBoxLayout *>(layout());
+    column->insertWidget(column->indexOf(m_advice), row);
+}
+
 void VerdictBanner::setCompact(bool isCompact)
 {
     m_isCompact = isCompact;

@@ -30,6 +30,8 @@ public:
     void setCompact(bool isCompact);
     /// Inserts a button before the banner's own.
     void addTool(QWidget *tool);
+    /// Inserts it below the headline and its details.
+    void addRow(QWidget *row);
 
 signals:
     void activated(const gordian::ui::DetailLink &link);

@@ -82,6 +82,8 @@ public:
     }
 
 protected:
+    void nextCheckState() override { } // only the owner of the strip selects
+
     void paintEvent(QPaintEvent *) override
     {
         const qreal scale = graphScaleFor(font());
@@ -89,7 +91,7 @@ protected:
                          .adjusted(kFocusMargin, kFocusMargin, -kFocusMargin, -kFocusMargin);
         Drawing drawing{tokens(), widthIn(font())};
         drawCard(drawing, m_card);
-        if (hasFocus()) {
+        if (hasFocus() || isChecked()) {
             drawSelection(drawing, m_card.box);
         }
         QPainter painter(this);
@@ -125,6 +127,15 @@ void ComponentStrip::setCards(const QVector<ComponentCard> &cards, int unlinked)
         button->show();
     }
     placeCards();
+}
+
+void ComponentStrip::setCurrent(const QString &vertex)
+{
+    const auto buttons = findChildren<QAbstractButton *>();
+    for (qsizetype i = 0; i < buttons.size(); ++i) {
+        buttons.at(i)->setCheckable(true);
+        buttons.at(i)->setChecked(m_cards.at(i).id == vertex);
+    }
 }
 
 void ComponentStrip::placeCards()

@@ -23,6 +23,8 @@ public:
     /// From left to right: see summaryCards() and failurePathCards(). Call it again when the language
     /// changes. The first `unlinked` cards have no arrow.
     void setCards(const QVector<ComponentCard> &cards, int unlinked = 0);
+    /// Marks the card of this vertex, if there is one.
+    void setCurrent(const QString &vertex);
     const QVector<ComponentCard> &cards() const { return m_cards; }
 
 signals:

@@ -5,6 +5,7 @@
 
 #include "changes/changespage.h"
 #include "findings/findingspage.h"
+#include "findings/findingsview.h"
 #include "logs/logspage.h"
 #include "network/networkpage.h"
 #include "overview/overviewpage.h"
@@ -14,6 +15,7 @@
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 #include "shell/frame/discoveredbar.h"
+#include "shell/help/causespanel.h"
 #include "shell/pagestack.h"
 #include "timeline/timelinepage.h"
 #include "workloads/workloadspage.h"
@@ -47,6 +49,11 @@ DiagnosisViews::DiagnosisViews(Investigation &investigation, ClusterTracker &tra
     column->addWidget(m_stack, 1);
     connect(m_connect, &QPushButton::clicked, this, [this] { emit pageRequested(Page::Connect); });
     connect(m_demo, &QPushButton::clicked, this, &DiagnosisViews::demoRequested);
+    connect(m_findings->view(), &FindingsView::runbookRequested, this, &DiagnosisViews::showRunbook);
+    connect(m_findings->view(), &FindingsView::changeRequested, this, [this](const QString &id) {
+        emit pageRequested(Page::Changes);
+        changes()->select(id);
+    });
     connect(m_discovered, &DiscoveredBar::accepted, this, &DiagnosisViews::diagnosisRequested);
     connect(&investigation, &Investigation::nodesChanged, this, &DiagnosisViews::refresh);
     connect(&investigation, &Investigation::nodeChanged, this, &DiagnosisViews::refresh);
@@ -185,6 +192,13 @@ void DiagnosisViews::showSource(const SourceRef &source)
 {
     logs()->showSource(source);
     emit pageRequested(Page::Logs);
+}
+
+void DiagnosisViews::showRunbook(const QString &cause)
+{
+    auto *panel = new CausesPanel(m_investigation.knowledge(), m_language.code(), window());
+    panel->search(cause);
+    panel->show();
 }
 
 void DiagnosisViews::focusSearch()

@@ -50,6 +50,7 @@ public:
     void showComponent(const QString &node, const QString &component);
     void searchLogs(const QString &text);
     void showSource(const SourceRef &source);
+    void showRunbook(const QString &cause);
     void focusSearch();
 
 signals:

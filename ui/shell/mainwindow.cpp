@@ -406,9 +406,7 @@ void MainWindow::showSearch()
         case SearchResult::Kind::Logs:
             return m_views->searchLogs(result.target);
         case SearchResult::Kind::Cause:
-            auto *panel = new CausesPanel(m_investigation.knowledge(), m_language.code(), this);
-            panel->search(result.target);
-            panel->show();
+            return m_views->showRunbook(result.target);
         }
     });
     popup->show();

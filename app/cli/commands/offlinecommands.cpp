@@ -281,9 +281,11 @@ ExitCode runProbes(const Arguments &arguments, const PluginHost &plugins, Termin
     // As comments, because their arguments depend on the other nodes.
     for (const Probe &probe : probes) {
         if (probe.wave > 2) {
-            script += QByteArray(probe.wave == kPreflightWave  ? "# Only for preflight: "
-                                     : probe.wave == kToolWave ? "# Only for an AI assistant: "
-                                                               : "# Unless --no-network-tests: ")
+            script +=
+                QByteArray(probe.wave == kPreflightWave  ? "# Only for preflight: "
+                               : probe.wave == kToolWave ? probe.suggest ? "# Only when you click Run: "
+                                                                         : "# Only for an AI assistant: "
+                                                         : "# Unless --no-network-tests: ")
                 + (probe.id + u'\n' + probe.run).toUtf8().replace("\n", "\n#   ") + '\n';
         }
     }

@@ -302,29 +302,46 @@ private:
 
 } // namespace
 
+QVector<const CauseRule *> causesWithMessage(const QString &message, const KnowledgeBase &knowledge)
+{
+    QMultiMap<double, const CauseRule *> found;
+    for (const CauseRule &cause : knowledge.causes()) {
+        if (const double relevance = relevanceToCause(message, cause, knowledge); relevance > 0) {
+            found.insert(-relevance, &cause);
+        }
+    }
+    return found.values();
+}
+
+QString runbookTitle(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
+{
+    return withoutPlaceholders(cause.title.in(phrases.language()), cause, knowledge);
+}
+
 QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
                                          const Phrases &phrases)
 {
     const QString phrase = search.simplified();
     const QStringList words = phrase.split(QLatin1Char(' '));
+    const auto byMessage =
+        words.size() > 1 ? causesWithMessage(phrase, knowledge) : QVector<const CauseRule *>();
     QVector<const CauseRule *> exactly;
     QVector<const CauseRule *> loosely;
-    QMultiMap<double, const CauseRule *> byMessage;
     for (const CauseRule &cause : knowledge.causes()) {
         const QString text = searchTextOf(knowledge, cause, phrases);
         const auto isThere = [&text](const QString &word) {
             return text.contains(word, Qt::CaseInsensitive);
         };
-        if (const double relevance = words.size() > 1 ? relevanceToCause(phrase, cause, knowledge) : 0;
-            relevance > 0) {
-            byMessage.insert(-relevance, &cause);
-        } else if (isThere(phrase)) {
+        if (byMessage.contains(&cause)) {
+            continue;
+        }
+        if (isThere(phrase)) {
             exactly.insert(cause.id == phrase ? 0 : exactly.size(), &cause);
         } else if (std::ranges::all_of(words, isThere)) {
             loosely.append(&cause);
         }
     }
-    return byMessage.values() + exactly + loosely;
+    return byMessage + exactly + loosely;
 }
 
 QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases)

@@ -19,6 +19,12 @@ QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const 
 QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
                                          const Phrases &phrases);
 
+/// Causes whose patterns or messages fit one log message, the closest first.
+QVector<const CauseRule *> causesWithMessage(const QString &message, const KnowledgeBase &knowledge);
+
+/// As the first line of causePage() has it.
+QString runbookTitle(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases);
+
 /// Markdown links to every page, grouped by component.
 QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases);
 

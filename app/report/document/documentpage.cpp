@@ -395,6 +395,7 @@ QVector<DocumentPart> PageComposer::compose()
     addSteps();
     addOtherCauses();
     addSymptoms();
+    m_parts += isTicket() ? QVector<DocumentPart>() : workbenchParts(m_context, m_narrative);
     if (!isTicket() && !m_context.input.earlier) {
         m_parts.append(
             changesPart(m_context, m_detailLevel == DetailLevel::Page ? kChangesOnPage : kChangesInAppendix));

@@ -4,6 +4,7 @@
 
 #include "core/text/join.h"
 #include "report/changes/changesummary.h"
+#include "report/changes/workbench.h"
 #include "report/visibletext.h"
 
 #include "report/summary/fixruntranscript.h"
@@ -158,6 +159,23 @@ QVector<Block> transcriptBlocks(const ReportContext &context, const FixRunRecord
                   << CommandBlock{transcript.verificationCommand}
                   << TextBlock{context.say(QT_TRANSLATE_NOOP("report", "Event log")), TextEmphasis::Strong}
                   << pairsTable({context.say(QT_TRANSLATE_NOOP("report", "Time")), what}, transcript.events);
+}
+
+QVector<DocumentPart> workbenchParts(const ReportContext &context, const Narrative &narrative)
+{
+    const Workbench bench = workbenchOf(workbenchSubject(narrative, context.words), context.words);
+    const ListBlock log{mapped(bench.notableRows().mid(0, kLogRowsInReport), [&](const DigestRow &row) {
+        return ListEntry{dotSeparated({row.time, remarkOn(row, context.phrases)}), visibleLine(row.message)};
+    })};
+    const ListBlock runbooks{mapped(bench.runbooks, [](const RelatedRunbook &each) {
+        return ListEntry{each.cause, each.title};
+    })};
+    return {{QStringLiteral("log"),
+             context.say(QT_TRANSLATE_NOOP("report", "Log of %1")).arg(bench.logNote),
+             {log}},
+            {QStringLiteral("runbooks"),
+             context.say(QT_TRANSLATE_NOOP("report", "Related runbooks, not a verdict")),
+             {runbooks}}};
 }
 
 DocumentPart changesPart(const ReportContext &context, qsizetype limit)

@@ -19,6 +19,10 @@ inline constexpr qsizetype kChangesOnPage = 10;
 inline constexpr qsizetype kChangesInAppendix = 500;
 /// The most relevant changes, at most `limit`, under the titles of their sections. The others are counted.
 DocumentPart changesPart(const ReportContext &context, qsizetype limit);
+inline constexpr qsizetype kLogRowsInReport = 5;
+/// The notable log lines and the runbooks of the workbench; changesPart() has its changes. Empty if a cause
+/// is stated.
+QVector<DocumentPart> workbenchParts(const ReportContext &context, const Narrative &narrative);
 /// One of each kind, however many nodes have it.
 QVector<const CycleExplanation *> distinctCycles(const Diagnosis &diagnosis);
 

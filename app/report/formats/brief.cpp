@@ -3,7 +3,10 @@
 
 #include "report/formats/brief.h"
 
+#include "core/text/join.h"
 #include "overview/overview.h"
+#include "report/changes/changesummary.h"
+#include "report/changes/workbench.h"
 #include "report/document/document.h"
 #include "report/reportcontext.h"
 #include "report/summary/caseformatter.h"
@@ -28,19 +31,6 @@ QString cutAtWord(const QString &text, qsizetype limit)
 {
     return visibleLine(text.size() > limit ? QString(text.left(text.lastIndexOf(u' ', limit) + 1) + u'…')
                                            : text);
-}
-
-/// The files that changed in the last day, the latest first.
-QStringList recentChanges(const CaseFormatter &words)
-{
-    const QDateTime since = reportTime(words.input().investigated).addDays(-1);
-    QStringList lines;
-    for (const TimelineEvent &each : words.input().diagnosis.timeline) {
-        if (each.kind == TimelineKind::ConfigChanged && each.time > since) {
-            lines.prepend(each.time.toString(Qt::ISODate) + u' ' + words.on(each.subject, {each.node}));
-        }
-    }
-    return lines;
 }
 
 class BriefWriter {
@@ -84,6 +74,27 @@ void addPreflight(BriefWriter &brief, const CaseFormatter &words)
                                                             : u"%1: %2"_s.arg(each.title, each.message);
                   });
     }
+}
+
+/// With a cause, only the changes.
+void addWorkbench(BriefWriter &brief, const Narrative &narrative, const CaseFormatter &words)
+{
+    const Workbench bench = workbenchOf(workbenchSubject(narrative, words), words);
+    QVector<NearbyChange> changes = bench.changes;
+    for (const ReportedChange &each :
+         changes.isEmpty() ? reportedChanges(words).unfolded() : QVector<ReportedChange>()) {
+        changes.append({each.subject, each.values, {}, {}, {}});
+    }
+    brief.add(QT_TRANSLATE_NOOP("report", "Last log lines"), kLongSection, bench.notableRows(),
+              [&](const DigestRow &each) {
+                  return dotSeparated({remarkOn(each, words.phrases()), each.message});
+              });
+    brief.add(QT_TRANSLATE_NOOP("report", "Recent changes"), kShortSection, changes,
+              [](const NearbyChange &each) {
+                  return dotSeparated({each.title, each.detail, each.time});
+              });
+    brief.add(QT_TRANSLATE_NOOP("report", "Related runbooks, not a verdict"), kShortSection, bench.runbooks,
+              [](const RelatedRunbook &each) { return u"[%1] %2"_s.arg(each.cause, each.title); });
 }
 
 } // namespace
@@ -134,8 +145,7 @@ QString briefOf(const ReportInput &input, const Phrases &phrases)
     brief.add(QT_TRANSLATE_NOOP("report", "Evidence"), kLongSection, quotes, [](const Quote &each) {
         return u"%1: %2"_s.arg(each.place, each.lines.join(u' ').simplified());
     });
-    brief.add(QT_TRANSLATE_NOOP("report", "Recent changes"), kShortSection, recentChanges(words),
-              std::identity());
+    addWorkbench(brief, narrative, words);
     brief.add(QT_TRANSLATE_NOOP("report", "Other issues"), kShortSection, narrative.otherIssues, cause);
     brief.add(QT_TRANSLATE_NOOP("report", "Ruled out"), kShortSection, input.diagnosis.dismissed,
               [&](const DismissedCause &each) {

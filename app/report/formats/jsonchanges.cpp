@@ -3,9 +3,12 @@
 
 #include "report/formats/jsonchanges.h"
 
+#include "core/lists.h"
 #include "report/changes/changesummary.h"
+#include "report/changes/workbench.h"
 #include "report/document/documentparts.h"
 #include "report/formats/jsonvalues.h"
+#include "report/visibletext.h"
 
 namespace gordian {
 
@@ -41,6 +44,27 @@ Json changesAsJson(const ReportContext &context)
               {"isComplete", summary.notCompared.isEmpty()}};
     insertIf(json, "baseline", changes.baselineTime.isValid() ? timePoint(changes.baselineTime) : QString());
     return json;
+}
+
+Json workbenchAsJson(const ReportContext &context, const Narrative &narrative)
+{
+    const Workbench bench = workbenchOf(workbenchSubject(narrative, context.words), context.words);
+    const auto row = [](const DigestRow &each) {
+        Json json{{"message", visibleLine(each.message)},
+                  {"count", each.count},
+                  {"probe", each.source.probe},
+                  {"line", each.source.firstLine}};
+        if (each.novelty != Novelty::Unknown) {
+            json["isNew"] = each.novelty == Novelty::New;
+        }
+        return json;
+    };
+    return bench.subject.id.isEmpty()
+        ? Json()
+        : Json{{"node", bench.subject.node},
+               {"component", bench.subject.component},
+               {"log", jsonArray(bench.notableRows().mid(0, kLogRowsInReport), row)},
+               {"runbooks", mapped(bench.runbooks, &RelatedRunbook::cause)}};
 }
 
 } // namespace gordian

@@ -3,7 +3,7 @@
 
 #pragma once
 
-// The changes of a diagnosis in the JSON report. Pure; any thread.
+// The changes of a diagnosis and its workbench in the JSON report. Pure; any thread.
 
 #include "report/reportcontext.h"
 
@@ -14,5 +14,8 @@ namespace gordian {
 /// Those that the document lists, so that an export holds no more than its preview. Null if it lists none
 /// and there is no baseline.
 nlohmann::json changesAsJson(const ReportContext &context);
+
+/// Likewise. Null if a cause is stated.
+nlohmann::json workbenchAsJson(const ReportContext &context, const Narrative &narrative);
 
 } // namespace gordian

@@ -375,6 +375,9 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     if (Json changes = preflight ? Json() : changesAsJson(context); !changes.is_null()) {
         report["changes"] = std::move(changes);
     }
+    if (Json bench = preflight ? Json() : workbenchAsJson(context, narrative); !bench.is_null()) {
+        report["workbench"] = std::move(bench);
+    }
     if (preflight) {
         report["preflight"] = preflightAsJson(*preflight, prediction, context);
     }

@@ -142,7 +142,7 @@ QString HeadlineWriter::caveat() const
     if (const FixRunRecord *rolledBack = lastFixRun(FixRunState::RolledBack)) {
         parts << (hasFailed(*rolledBack)
                       ? say(QT_TRANSLATE_NOOP("report", "Fix failed and was rolled back: %1"))
-                      : say(QT_TRANSLATE_NOOP("report", "Fix rolled back at the user's request: %1")))
+                      : say(QT_TRANSLATE_NOOP("report", "Fix rolled back: %1")))
                      .arg(m_words.in(rolledBack->title));
     } else if (const FixRunRecord *done = lastFixRun(FixRunState::Applied); done && isOlderThan(*done)) {
         parts << say(QT_TRANSLATE_NOOP("report", "Data collected before the fix: %1"))

@@ -46,7 +46,6 @@ private:
     ReportedCause causeOf(const QVector<const CauseVerdict *> &similar);
     void addCauses();
     void addHarmless();
-    bool isAnswered(const NextProbe &question) const;
     void addQuestions();
     void addHealthySummary();
     void addUndetermined();
@@ -229,18 +228,6 @@ void Narrator::addHarmless()
     }
 }
 
-/// The node already ran this exact probe, matched by title.
-bool Narrator::isAnswered(const NextProbe &question) const
-{
-    return !m_words.isPasted(question.node)
-        && std::ranges::any_of(m_words.input().knowledge.probes(), [&](const Probe &probe) {
-               const Artifact *answer = probe.title == question.reason
-                   ? investigated().artifact(question.node, probe.id)
-                   : nullptr;
-               return answer && answer->answered();
-           });
-}
-
 void Narrator::addQuestions()
 {
     for (const NextProbe &question : diagnosis().next) {
@@ -251,11 +238,10 @@ void Narrator::addQuestions()
         const bool isProbeTitle =
             std::ranges::any_of(m_words.input().knowledge.probes(),
                                 [&](const Probe &probe) { return probe.title == question.reason; });
-        const QString form = isAnswered(question) ? m_words.say(QT_TRANSLATE_NOOP(
-                                 "report", "%1 to review the output (Gordian found no cause in it): %2"))
-            : question.wouldConfirm ? m_words.say(QT_TRANSLATE_NOOP("report", "%1 to check: %2"))
-            : isProbeTitle          ? m_words.say(QT_TRANSLATE_NOOP("report", "%1 for more data (%2)"))
-                                    : m_words.say(QT_TRANSLATE_NOOP("report", "%1 to see %2"));
+        const QString form = question.wouldConfirm
+            ? m_words.say(QT_TRANSLATE_NOOP("report", "%1 to check: %2"))
+            : isProbeTitle ? m_words.say(QT_TRANSLATE_NOOP("report", "%1 for more data (%2)"))
+                           : m_words.say(QT_TRANSLATE_NOOP("report", "%1 to see %2"));
         m_narrative.questions.append(
             {NextStep::Kind::Ask, form.arg(run, m_words.in(question.reason)), question.command});
     }

@@ -2783,3 +2783,7 @@ texts:
     ru: 'Прежние копии файлов конфигурации'
   - en: 'Set {object.name} back to {object.expected}, now and at boot'
     ru: 'Вернуть {object.name} значение {object.expected} — сейчас и при загрузке'
+  - en: 'Errors of all services since the boot'
+    ru: 'Ошибки всех служб с момента загрузки'
+  - en: 'Files that changed in the last two days'
+    ru: 'Файлы, изменённые за последние два дня'

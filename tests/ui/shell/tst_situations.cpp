@@ -62,8 +62,7 @@ void TestSituations::initialViewShowsVerdict_data()
         "cp1",
         "^Root cause \\(confirmed\\): The kubelet on w1", FixRun);
     row("fixed", "^No issues found on cp1$", "^Fixed and verified: “Enable", None);
-    row("rolled-back", "^Fix rolled back at the user's request: .* Down: kubelet\\.$",
-        "^Root cause \\(confirmed\\)", FixRun);
+    row("rolled-back", "^Fix rolled back: .* Down: kubelet\\.$", "^Root cause \\(confirmed\\)", FixRun);
 }
 
 void TestSituations::initialViewShowsVerdict()
