@@ -140,10 +140,9 @@ QString refusalReason(const Include &include)
             return QStringLiteral("nothing in app may know ui");
         }
     }
-    // netfilter depends on nothing. Without it, the network pack would need a firewall evaluator of its own.
-    if (top == QLatin1String("plugins") && toApp && target != QLatin1String("core")
-        && target != QLatin1String("sdk") && target != QLatin1String("netfilter")) {
-        return QStringLiteral("plugins see core, sdk and netfilter only");
+    // Without netfilter and state, packs would need a firewall evaluator and a diff of their own.
+    if (top == QLatin1String("plugins") && toApp && !moduleSet("core sdk netfilter state").contains(target)) {
+        return QStringLiteral("plugins see core, sdk, netfilter and state only");
     }
     if (top == QLatin1String("ui") && toUi && target != module && !toApp
         && !screensOf(module).contains(target)) {
