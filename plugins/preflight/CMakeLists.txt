@@ -1,1 +1,1 @@
-gordian_add_plugin(preflight CLASS PreflightPlugin SOURCES preflightplugin.cpp LINK yaml-cpp)
+gordian_add_plugin(preflight CLASS PreflightPlugin SOURCES preflightplugin.cpp LINK gordian_state)

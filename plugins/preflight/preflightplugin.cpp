@@ -4,11 +4,11 @@
 #include "preflightplugin.h"
 
 #include "sdk/parts.h"
+#include "state/configfile.h"
+#include "state/diff.h"
 
 #include <QMap>
 #include <QRegularExpression>
-
-#include <yaml-cpp/yaml.h>
 
 using namespace Qt::StringLiterals;
 
@@ -16,53 +16,26 @@ namespace gordian {
 
 namespace {
 
-/// A YAML document by path, such as "spec.containers[etcd].image" or "--name". Order and style do not count.
-class FlatYaml {
-public:
-    struct Leaf {
-        QString value;
-        int line = 0;
-    };
-
-    explicit FlatYaml(const Part &part) { add({}, YAML::Load(part.text.toStdString()), 0); }
-    const QMap<QString, Leaf> &leaves() const { return m_leaves; }
-
-private:
-    static QString scalar(const YAML::Node &node)
-    {
-        return node && node.IsScalar() ? QString::fromStdString(node.Scalar()) : QString();
-    }
-
-    void add(const QString &path, const YAML::Node &node, int depth)
-    {
-        constexpr int kMaxDepth = 20;
-        constexpr int kMaxNodes = 5000; // aliases can multiply them
-        if (depth > kMaxDepth || ++m_visited > kMaxNodes) {
-            throw std::length_error("the document is too large");
-        }
-        if (node.IsScalar() && !path.endsWith(u"].name")) {
-            m_leaves.insert(path, {scalar(node), node.Mark().line + 1});
-        }
-        int index = 0;
-        for (const auto &child : node) {
-            if (node.IsMap()) {
-                add(path.isEmpty() ? scalar(child.first) : u"%1.%2"_s.arg(path, scalar(child.first)),
-                    child.second, depth + 1);
-            } else if (const QString flag = scalar(child); flag.startsWith(u"--")) {
-                Leaf &leaf = m_leaves[flag.section(u'=', 0, 0)];
-                const QString value = flag.contains(u'=') ? flag.section(u'=', 1) : u"true"_s;
-                leaf = {leaf.line == 0 ? value : u"%1,%2"_s.arg(leaf.value, value), child.Mark().line + 1};
-            } else {
-                const QString name = child.IsMap() ? scalar(child["name"]) : QString();
-                add(u"%1[%2]"_s.arg(path, name.isEmpty() ? QString::number(index++) : name), child,
-                    depth + 1);
-            }
-        }
-    }
-
-    QMap<QString, Leaf> m_leaves;
-    int m_visited = 0;
+struct Settings {
+    ObjectGroup group; ///< not complete if the text is not YAML, or too large
+    QHash<QString, int> lines;
 };
+
+/// Without what only gives a document its form: the name of an item of a list, and an empty value.
+Settings settingsOf(const Part &part)
+{
+    static const QStringList empty{u"{}"_s, u"[]"_s, u"\"\""_s};
+    const auto file = settingsOfText(TextFormat::Yaml, part.text);
+    Settings settings;
+    settings.group.isComplete = file && file->isComplete;
+    for (const FileSetting &each : settings.group.isComplete ? file->all : QVector<FileSetting>()) {
+        if (!each.name.endsWith(u"].name") && (each.name.startsWith(u"--") || !empty.contains(each.value))) {
+            settings.group.values.insert(each.name, each.value);
+            settings.lines.insert(each.name, each.line);
+        }
+    }
+    return settings;
+}
 
 /// Differences between kubeadm versions, and values that kubeadm sets for each node.
 bool isKubeadmDefault(const QString &difference)
@@ -83,22 +56,21 @@ void readEdits(const Artifact &artifact, FactSink &sink)
             continue;
         }
         const Part file = parts.value(i - 1);
-        const auto current = FlatYaml(file).leaves();
-        const auto generated = FlatYaml(parts.at(i)).leaves();
-        if (!file.name.startsWith(u'/') || current.isEmpty() || generated.isEmpty()) {
+        const Settings current = settingsOf(file);
+        const Settings generated = settingsOf(parts.at(i));
+        if (!file.name.startsWith(u'/') || current.lines.isEmpty() || generated.lines.isEmpty()) {
             PartFacts(artifact, parts.at(i), sink).unparsable(u"nothing to compare"_s);
             continue;
         }
-        QStringList paths = current.keys() + generated.keys();
-        paths.removeDuplicates();
-        for (const QString &path : std::as_const(paths)) {
-            const FlatYaml::Leaf before = current.value(path, {u"<none>"_s});
-            const FlatYaml::Leaf after = generated.value(path, {u"<none>"_s});
-            const QString difference = u"%1: %2 → %3"_s.arg(path, before.value, after.value);
-            if (before.value != after.value && !isKubeadmDefault(difference)) {
-                PartFacts(artifact, before.line > 0 ? file : parts.at(i), sink)
-                    .add(artifact.probe + u"-edit"_s, difference, before.line > 0 ? before.line : after.line,
-                         file.name.section(u'/', -1));
+        const auto shown = [](const QString &value) { return value.isEmpty() ? u"<none>"_s : value; };
+        for (const ObjectChange &change : changesOfGroup(current.group, generated.group)) {
+            const QString &name = change.object.name;
+            const QString difference = u"%1: %2 → %3"_s.arg(name, shown(change.before), shown(change.after));
+            const bool isInFile = current.lines.contains(name);
+            if (!isKubeadmDefault(difference)) {
+                PartFacts(artifact, isInFile ? file : parts.at(i), sink)
+                    .add(artifact.probe + u"-edit"_s, difference,
+                         (isInFile ? current : generated).lines.value(name), file.name.section(u'/', -1));
             }
         }
     }
@@ -119,7 +91,7 @@ void readKubeletSettings(const Artifact &artifact, FactSink &sink)
 {
     QString node;
     QString flags;
-    QMap<QString, std::pair<Part, FlatYaml::Leaf>> saved;
+    QMap<QString, std::pair<Part, FileSetting>> saved;
     for (const Part &part : partsOf(artifact)) {
         const QString name = part.name.section(u' ', 1).toLower();
         if (part.name.startsWith(u"flags ")) {
@@ -128,24 +100,27 @@ void readKubeletSettings(const Artifact &artifact, FactSink &sink)
             continue;
         }
         const bool isRunning = part.name.startsWith(u"running ");
-        const FlatYaml document(part);
+        const Settings settings = settingsOf(part);
         PartFacts facts(artifact, part, sink);
-        for (const auto &[path, leaf] : document.leaves().asKeyValueRange()) {
+        if (!settings.group.isComplete) {
+            facts.unparsable(u"not YAML"_s);
+        }
+        for (const auto &[path, value] : settings.group.values.asKeyValueRange()) {
             if (isRunning) {
-                facts.add(u"preflight.kubelet-running"_s, leaf.value, leaf.line,
+                facts.add(u"preflight.kubelet-running"_s, value, settings.lines.value(path),
                           u"%1 (%2)"_s.arg(path.section(u'.', 1), name));
             } else {
-                saved.insert(path, {part, leaf});
+                saved.insert(path, {part, {path, value, settings.lines.value(path)}});
             }
         }
-        if (isRunning && !document.leaves().isEmpty()) {
+        if (isRunning && !settings.lines.isEmpty()) {
             facts.add(u"preflight.configz-read"_s, name, 1, name);
         }
     }
     for (const auto &[path, source] : saved.asKeyValueRange()) {
-        if (const auto &[part, leaf] = source; isComparable(path, leaf.value, flags)) {
+        if (const auto &[part, setting] = source; isComparable(path, setting.value, flags)) {
             PartFacts(artifact, part, sink)
-                .add(u"preflight.kubelet-saved"_s, leaf.value, leaf.line, u"%1 (%2)"_s.arg(path, node));
+                .add(u"preflight.kubelet-saved"_s, setting.value, setting.line, u"%1 (%2)"_s.arg(path, node));
         }
     }
 }
