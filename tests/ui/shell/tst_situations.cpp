@@ -121,9 +121,9 @@ void TestSituations::checkDetails(const QString &situation, const FindingsView &
                  qPrintable(reportedInfo.headline.also));
         QVERIFY2(reportedInfo.headline.next.text.contains(QStringLiteral("For the other cause")),
                  qPrintable(reportedInfo.headline.next.text));
-    } else if (situation
-               == QLatin1String("not-known")) { // kubectl would get no response, and its log is empty
-        QVERIFY2(reportedInfo.headline.next.command.startsWith(QStringLiteral("journalctl -u kubelet")),
+    } else if (situation == QLatin1String("not-known")) {
+        // kubectl would get no response, and the case has the kubelet's log.
+        QVERIFY2(reportedInfo.headline.next.command.startsWith(QStringLiteral("journalctl -b -p err")),
                  qPrintable(reportedInfo.headline.next.command));
         for (const NextStep &question : reportedInfo.questions) {
             QVERIFY2(!question.command.startsWith(QStringLiteral("kubectl")), qPrintable(question.command));
