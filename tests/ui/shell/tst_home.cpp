@@ -328,8 +328,9 @@ void TestHome::aWarningCanBeSilencedWithAReason()
     save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
     QVERIFY(store().update(store().list().clusters.first().id, [](SavedCluster &cluster) {
         const LocalizedText text{{{QStringLiteral("en"), QStringLiteral("The disk is 85% full")}}, {}};
-        cluster.history.emplace_back().findings = {{QStringLiteral("down@w1"), text, true},
-                                                   {QStringLiteral("disk@w1"), text, false}};
+        ClusterCheck &check = cluster.history.emplace_back();
+        check.snapshot.time = QDateTime::currentDateTimeUtc();
+        check.findings = {{QStringLiteral("down@w1"), text, true}, {QStringLiteral("disk@w1"), text, false}};
     }));
     pressInTable(Qt::Key_J, Qt::ControlModifier | Qt::ShiftModifier);
     QVERIFY(!m_harness->find<QWidget>("confirmCluster")->isEnabled());
