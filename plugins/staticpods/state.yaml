@@ -14,7 +14,7 @@ state:
     minor: ['* --v', '* --vmodule', '* --log-*', '* --logging-format', '* --*profiling', '* --enable-pprof', '* --audit-log-max*', '* --event-ttl']
     # The cluster's data may already depend on the new value.
     keep:
-      - '*.image'
+      - 'changed *.image=*'
       - 'removed */etcd.yaml=*'
       - '*/etcd.yaml --name'
       - '*[etcd-data]*'

@@ -110,7 +110,8 @@ std::pair<Case, Case> casesAround(const QString &cause, bool isFile)
         rows.section(u'\n' + cause.section(u'.', 1) + u'\t', 1).section(u'\n', 0, 0).split(u'\t');
     const auto with = [&](const QString &value) {
         static const QRegularExpression directive(QStringLiteral("(?m)^(?=base |probe |section |objects)"));
-        const QString lines = isFile && value.isEmpty() ? row.first().section(u'|', 0, -2) : row.first();
+        const QString lines =
+            isFile && value.isEmpty() ? row.first().section(QLatin1String("|section "), 0, 0) : row.first();
         const QString text =
             QString(QLatin1String("base control-plane|") + lines + u'|' + value + u'|').replace(u'|', u'\n');
         const QTemporaryDir directory;
