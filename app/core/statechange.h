@@ -36,8 +36,9 @@ struct ObjectChange {
 /// Where `before` comes from.
 enum class ChangeReference {
     Baseline,
+    Revision, ///< the one of a workload that still has ready pods, while the current one has none
     Peers, ///< healthy nodes, which all agree
-    Copy, ///< what a package manager, kubeadm or an operator kept of a file
+    Copy, ///< what a package manager, kubeadm or an operator kept of a file, or a log of its value
     NextBoot, ///< `before` runs now, and the next boot loads `after`
 };
 
@@ -67,7 +68,7 @@ struct AssessedChange : ObjectChange {
     QString id; ///< the same as long as the node, the object and the new value are
     QString node; ///< Node::id; empty: an API object
     ChangeReference reference = ChangeReference::Baseline;
-    QString referenceName; ///< the peers, or the path of the copy
+    QString referenceName; ///< the revision, the peers, or where the copy is
     QString referenceText; ///< of file(); may be empty
     QString currentText;
     SourceRef source; ///< null if the object is gone
@@ -78,6 +79,12 @@ struct AssessedChange : ObjectChange {
     Evidence citation; ///< a new error that names it; without lines if there is none
     QStringList unchangedOn; ///< names of the healthy nodes that still have `before`
     RevertObstacle obstacle = RevertObstacle::NotSuspected;
+
+    /// This very object is known to have worked with `before`.
+    bool isSinceWorking() const
+    {
+        return reference == ChangeReference::Baseline || reference == ChangeReference::Revision;
+    }
 };
 
 struct ChangeAssessment {

@@ -21,14 +21,15 @@ namespace {
 
 using Changed = QVector<AssessedChange *>;
 
-/// The settings of `text` that must be kept.
-QVector<FileSetting> keptSettingsIn(const QByteArray &text, const QString &path, const StateItem &item)
+/// The settings of `text` that must be kept. Those of a new file count as added, and others as changed.
+QVector<FileSetting> keptSettingsIn(const QByteArray &text, const QString &path, const StateItem &item,
+                                    bool isNewFile)
 {
     QVector<FileSetting> settings =
         settingsOfText(formatOfFile(path, text), text).value_or(FileSettings()).all;
     settings.removeIf([&](const FileSetting &each) {
-        return !describesChange(item.keep,
-                                {{ObjectKind::Setting, each.name, path}, {}, each.value, each.value, {}});
+        const ObjectRef setting{ObjectKind::Setting, path + u' ' + each.name, {}};
+        return !describesChange(item.keep, {setting, {}, isNewFile ? QString() : each.value, each.value, {}});
     });
     return settings;
 }
@@ -38,15 +39,14 @@ RevertObstacle obstacleTo(const AssessedChange &change, const StateItem &item, c
 {
     const bool isNewFile = change.object.kind == ObjectKind::File && change.before.isEmpty();
     if (describesChange(item.keep, change)
-        || (isNewFile && !keptSettingsIn(change.currentText.toUtf8(), change.file(), item).isEmpty())) {
+        || (isNewFile && !keptSettingsIn(change.currentText.toUtf8(), change.file(), item, true).isEmpty())) {
         return RevertObstacle::Irreversible;
     }
     // Another node's value, or an old copy's, may never have been right for this one. And hardening must not
     // be undone along with other settings.
     const bool isProtected = tableProtecting(change.object.name, knowledge.settings());
-    return (change.reference == ChangeReference::Baseline
-                ? isProtected && !isAlone && change.citation.lines.isEmpty()
-                : isProtected || change.object.in.isEmpty())
+    return (change.isSinceWorking() ? isProtected && !isAlone && change.citation.lines.isEmpty()
+                                    : isProtected || change.object.in.isEmpty())
         ? RevertObstacle::Protected
         : RevertObstacle::None;
 }
@@ -74,7 +74,7 @@ bool touchesKeptSetting(const AssessedChange &file, const StateItem &item, const
         const QString name = word.section(u'=', 0, 0).section(u':', 0, 0);
         return describesChange(item.keep, {{ObjectKind::Setting, name, file.file()}, {}, word, word, {}});
     };
-    return std::ranges::any_of(keptSettingsIn(reverted, file.file(), item), isRestored)
+    return std::ranges::any_of(keptSettingsIn(reverted, file.file(), item, false), isRestored)
         || std::ranges::any_of(extraWords(file.currentText, QString::fromUtf8(reverted)), isKept);
 }
 

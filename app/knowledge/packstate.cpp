@@ -37,6 +37,7 @@ void readLineForm(const Cursor &at, StateItem &item)
     item.pattern =
         expression("pattern", at.text("pattern", hasLines ? Presence::Required : Presence::Optional), 1);
     item.unless = expression("unless", at.text("unless"), 0);
+    item.earlierOf = at.texts("earlierOf");
     item.heading = at.texts("heading");
     for (qsizetype level = 0; level < item.heading.size(); level += 2) {
         expression("heading", item.heading.at(level), 1);
@@ -104,7 +105,7 @@ void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> 
                               "section",        "pattern",     "unless",        "perRole",  "perNode",
                               "upgradeChanges", "clusterWide", "emptyIfAbsent", "heading",  "atBoot",
                               "object",         "fields",      "copies",        "readBy",   "readAtStart",
-                              "keep",           "effects",     "routine",       "minor"})
+                              "keep",           "effects",     "routine",       "minor",    "earlierOf"})
                    && at.require("kind")) {
             items.append(readStateItem(at, notes));
         }

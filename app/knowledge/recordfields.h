@@ -168,7 +168,7 @@ inline constexpr auto kFields<StateItem> = recordfields::all(
     &StateItem::probe, &StateItem::section, &StateItem::pattern, &StateItem::unless, &StateItem::perRole,
     &StateItem::perNode, &StateItem::upgradeChanges, &StateItem::isClusterWide, &StateItem::isEmptyIfAbsent,
     &StateItem::heading, &StateItem::atBoot, &StateItem::object, &StateItem::fields, &StateItem::copies,
-    &StateItem::readBy, &StateItem::isReadAtStart, &StateItem::keep, &StateItem::effects, &StateItem::routine,
-    &StateItem::minor);
+    &StateItem::earlierOf, &StateItem::readBy, &StateItem::isReadAtStart, &StateItem::keep,
+    &StateItem::effects, &StateItem::routine, &StateItem::minor);
 
 } // namespace gordian

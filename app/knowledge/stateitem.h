@@ -35,6 +35,7 @@ struct StateItem {
     QString object; ///< the kind of API objects
     QStringList fields; ///< of those objects; for a setting, the one field that holds a file
     QMap<QString, QString> copies; ///< its files are earlier versions: RE2 for their path -> the original's
+    QStringList earlierOf; ///< the items whose earlier values its lines or objects have
 
     // The globs of these are matched by describesChange() in state/diff.h.
     QMap<QString, QStringList> readBy; ///< by component

@@ -404,7 +404,8 @@ Analysis Analyzer::run()
     addPods();
     for (const Kind &kind : kinds()) {
         const QString name = QLatin1String(kind.name);
-        for (const Object *object : name == u"Pod" || name == u"Event" ? Objects() : m_store.all(name)) {
+        const bool isSkipped = !kind.isAnalyzed || name == u"Pod" || name == u"Event";
+        for (const Object *object : isSkipped ? Objects() : m_store.all(name)) {
             // A budget also concerns the node that it holds.
             const bool isExamined = isInFocus(*object) || name == u"PodDisruptionBudget";
             add(object->ref, isExamined ? problemOf(*object) : std::nullopt);

@@ -68,10 +68,10 @@ const Kind *kindOf(const Json &object, const QByteArray &head)
 {
     static const QRegularExpression listKind(uR"(\bkind"?: ?"?(\w+)List\b)"_s);
     if (const QString own = textAt(object, "kind"); !own.isEmpty()) {
-        return kindNamed(own);
+        return keptKindNamed(own);
     }
     if (const auto match = listKind.match(QString::fromUtf8(head.left(kMaxShortBytes))); match.hasMatch()) {
-        return kindNamed(match.captured(1));
+        return keptKindNamed(match.captured(1));
     }
     return kindNamed(at(object, "spec.containers").is_array()        ? u"Pod"_s
                          : at(object, "status.nodeInfo").is_object() ? u"Node"_s
@@ -281,10 +281,13 @@ void Extractor::endDocument(bool isWhole)
 void Extractor::store(const Json &object)
 {
     const Kind *kind = isFromServer(object) ? kindOf(object, m_document.head) : nullptr;
+    // By itself, an object that is only compared says more as text.
+    kind = kind && !kind->isAnalyzed && m_objects.isEmpty() ? nullptr : kind;
     // A pod can print the end of its own log. A dump lists the nodes before any log.
     const QByteArray line =
         kind && (kind->isNamespaced || !m_followsLog) ? storedLine(object, *kind) : QByteArray();
-    if (!kind && !listOf(object, "status.conditions").empty() && m_document.others.size() < kMaxObjectBytes) {
+    if ((!kind || !kind->isAnalyzed) && !listOf(object, "status.conditions").empty()
+        && m_document.others.size() < kMaxObjectBytes) {
         m_document.others += indentedJson({{"kind", valueAt(object, "kind")},
                                            {"name", at(object, "metadata.name")},
                                            {"conditions", at(object, "status.conditions")}});

@@ -93,6 +93,11 @@ constexpr auto kKinds = std::to_array<Kind>({
     {"EndpointSlice", "discovery.k8s.io/v1", "endpointslices", "", true,
      "endpoints{addresses conditions{ready}}",
      "&labelSelector=endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"},
+    {"ResourceQuota", "v1", "resourcequotas", "", true, "spec{hard}", "", false},
+    {"LimitRange", "v1", "limitranges", "", true, "spec{limits}", "", false},
+    // Those without pods outnumber the pods of many clusters.
+    {"ReplicaSet", "apps/v1", "replicasets", "", true, GORDIAN_TEMPLATE " status{replicas readyReplicas}",
+     "&fieldSelector=status.replicas!=0", false},
     // Last, so that they are newer than the status that they explain, and the first to be cut off.
     {"Event", "v1", "events", "ev", true,
      "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
@@ -175,6 +180,10 @@ constexpr auto kAddOnKinds = std::to_array<Kind>({
      "spec{clusterIP selector internalTrafficPolicy ports{port protocol targetPort}}", GORDIAN_KUBE_SYSTEM},
     {"Deployment", "apps/v1", "deployments", "", true, kAddOnFields, GORDIAN_KUBE_SYSTEM},
     {"DaemonSet", "apps/v1", "daemonsets", "", true, kAddOnFields, GORDIAN_KUBE_SYSTEM},
+    {"ValidatingWebhookConfiguration", "admissionregistration.k8s.io/v1", "validatingwebhookconfigurations",
+     "", false, kWebhookFields, "", false},
+    {"MutatingWebhookConfiguration", "admissionregistration.k8s.io/v1", "mutatingwebhookconfigurations", "",
+     false, kWebhookFields, "", false},
     // The node leaves out the arguments of the plugins that can take credentials.
     {"ConfigMap", "v1", "configmaps", "", true, "data{Corefile}",
      GORDIAN_KUBE_SYSTEM ",metadata.name=coredns"},
@@ -294,6 +303,12 @@ bool isRoutineEvent(const Json &event)
     return textAt(event, "type") == u"Normal" && !telling.contains(textAt(event, "reason"));
 }
 
+/// A dump has these too.
+bool isRevisionWithoutPods(const Json &object, const Kind &kind)
+{
+    return QByteArrayView(kind.name) == QByteArrayView("ReplicaSet") && at(object, "status.replicas") == 0;
+}
+
 /// The secret filter withholds the rest of a line, or the next lines, if it cannot tell where a value ends.
 bool survivesRedaction(const QByteArray &line)
 {
@@ -401,7 +416,7 @@ std::span<const Kind> kinds(Purpose purpose)
     return kCollections.at(std::size_t(purpose)).kinds;
 }
 
-const Kind *kindNamed(const QString &name, Purpose purpose)
+const Kind *keptKindNamed(const QString &name, Purpose purpose)
 {
     const auto isIt = [&](const char *each) {
         return name.compare(QLatin1String(each), Qt::CaseInsensitive) == 0;
@@ -411,6 +426,12 @@ const Kind *kindNamed(const QString &name, Purpose purpose)
         return isIt(each.name) || isIt(each.resource) || isIt(each.shortName);
     });
     return name.isEmpty() || found == all.end() ? nullptr : &*found;
+}
+
+const Kind *kindNamed(const QString &name, Purpose purpose)
+{
+    const Kind *kind = keptKindNamed(name, purpose);
+    return kind && kind->isAnalyzed ? kind : nullptr;
 }
 
 bool isObjectName(const QString &name)
@@ -431,7 +452,8 @@ bool hasValidNames(const Json &object)
 
 QByteArray storedLine(const Json &object, const Kind &kind)
 {
-    if (!isInGroup(object, kind) || !hasValidNames(object) || isRoutineEvent(object)) {
+    if (!isInGroup(object, kind) || !hasValidNames(object) || isRoutineEvent(object)
+        || isRevisionWithoutPods(object, kind)) {
         return {};
     }
     Json kept = allowed(object, fieldsOf(kind));
@@ -498,11 +520,11 @@ QByteArray linesFromNode(const QByteArray &output, Purpose purpose)
         const bool isWhole = parts.restore(value);
         if (line.startsWith(ObjectParts::kPrefix)) {
             parts.add(line, isWhole ? value : Json(), line.size() + parts.restoredBytes() - restored);
-        } else if (const Kind *kind = kindNamed(name, purpose); kind && isWhole) {
+        } else if (const Kind *kind = keptKindNamed(name, purpose); kind && isWhole) {
             lines += storedLine(purpose < Purpose::AddOns ? value : ofSystem(value), *kind);
         } else if (name.endsWith(u"List")) {
             const bool isComplete = !std::exchange(hasLoss, false) && isTrueAt(value, "complete");
-            finished.insert(isComplete ? kindNamed(name.chopped(4), purpose) : nullptr);
+            finished.insert(isComplete ? keptKindNamed(name.chopped(4), purpose) : nullptr);
         } else if (!line.isEmpty()) {
             parts.clear();
             hasLoss = true;

@@ -33,6 +33,7 @@ struct Kind {
     /// The allowlist: "a b{c d}". A field without braces is kept with all that it holds, and * is any key.
     const char *fields;
     const char *query = ""; ///< "&labelSelector=..."
+    bool isAnalyzed = true; ///< otherwise its objects are only compared with earlier ones (app/state)
 
     /// The API path and query of the first page of the list in one namespace, or in all if `space` is empty.
     QString listPath(const QString &space) const;
@@ -51,6 +52,8 @@ std::span<const Collection> collections();
 std::optional<Purpose> purposeOf(const QString &probe);
 std::span<const Kind> kinds(Purpose purpose = Purpose::Diagnosis);
 /// By any name that kubectl accepts, in any case. Null if no such objects are kept.
+const Kind *keptKindNamed(const QString &name, Purpose purpose = Purpose::Diagnosis);
+/// Null too if they are not analyzed.
 const Kind *kindNamed(const QString &name, Purpose purpose = Purpose::Diagnosis);
 
 /// Whether it can be the name of an object. Such a name is never taken for an option in a command.
@@ -60,7 +63,7 @@ bool hasValidNames(const nlohmann::json &object);
 
 /// The object as a case keeps it: one line of JSON that begins with its kind, and has only the allowed
 /// fields. Environment values, arguments and unknown annotations are not among them. Empty if the object has
-/// an invalid name, belongs to another API group, or is an event that explains no failure.
+/// an invalid name, belongs to another API group, or explains no failure, like most events.
 QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
 
 /// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.

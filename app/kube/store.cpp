@@ -255,7 +255,7 @@ const Object *Store::lastEvent(const Object &about, const std::function<bool(con
 Ref Store::workloadOf(const Object &object) const
 {
     const Ref &owner = object.owner;
-    // ReplicaSets outnumber the pods of many clusters, and are not kept. Their names say enough.
+    // Many sources have no ReplicaSets. Their names say enough.
     const QString hash = u'-' + object.labels.value(u"pod-template-hash"_s);
     if (owner.kind == u"ReplicaSet" && owner.name.endsWith(hash)) {
         return {u"Deployment"_s, owner.space, owner.name.chopped(hash.size())};

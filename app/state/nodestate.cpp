@@ -1,4 +1,4 @@
-// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-EarlierStaterightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
 #include "state/nodestate.h"
@@ -7,12 +7,15 @@
 #include "core/json.h"
 #include "core/lists.h"
 #include "core/text/glob.h"
+#include "core/text/linetime.h"
+#include "core/utc.h"
 #include "guard/secretfilter.h"
 #include "knowledge/knowledgebase.h"
 #include "kube/kinds.h"
 #include "sdk/parts.h"
 #include "state/apifields.h"
 #include "state/configfile.h"
+#include "state/revisions.h"
 
 #include <QCryptographicHash>
 
@@ -31,6 +34,7 @@ constexpr qsizetype kMaxLength = 500;
 constexpr qsizetype kMaxValuesPerItem = 6000;
 constexpr qsizetype kMaxTextPerItem = 1024 * 1024;
 constexpr qsizetype kMaxObjectsPerKind = 500;
+constexpr qsizetype kMaxRevisions = 10 * kMaxObjectsPerKind; // they are not kept
 constexpr qsizetype kMaxFileBytes = 256 * 1024;
 
 /// The hash shows a change beyond the end.
@@ -106,6 +110,8 @@ private:
     void addObjects(const Artifact &artifact);
     void forEachValue(const Part &part, const std::function<void(const FileSetting &)> &take);
     void addLines(const Artifact &artifact);
+    void addLogged(const Artifact &artifact);
+    void addEarlier(const Artifact &artifact);
     const RE2 &compiled(const QString &pattern);
 
     const KnowledgeBase &m_knowledge;
@@ -331,6 +337,43 @@ void StateReader::addLines(const Artifact &artifact)
     }
 }
 
+/// The last line about a name counts. Its time is the first word that is one.
+void StateReader::addLogged(const Artifact &artifact)
+{
+    const QVector<Part> parts = partsOf(artifact);
+    const Part *log = findBy(parts, m_item->section, &Part::name);
+    if (!log || !isReliable(artifact)) {
+        return;
+    }
+    const QStringList lines = QString::fromUtf8(log->text).split(u'\n');
+    EarlierState earlier{{}, {m_item->kind, m_item->name, {}, {}, false}};
+    forEachValue(*log, [&](const FileSetting &each) {
+        add(earlier.settings, each.name, each.value);
+        for (const QString &word : lines.value(each.line - 1).split(u' ')) {
+            if (const auto time = parseTimestamp(word)) {
+                earlier.changedAt.insert(each.name, QDateTime::fromMSecsSinceEpoch(*time, kUtc));
+                break;
+            }
+        }
+    });
+    for (const QString &item : earlier.settings.values.isEmpty() ? QStringList() : m_item->earlierOf) {
+        earlier.original = item;
+        m_node->copies.append(earlier);
+    }
+}
+
+void StateReader::addEarlier(const Artifact &artifact)
+{
+    if (m_item->object.isEmpty()) {
+        addLogged(artifact);
+        return;
+    }
+    const kube::StoredList revisions = kube::storedList(artifact.output, m_item->object, kMaxRevisions);
+    for (const QString &item : m_item->earlierOf) {
+        m_node->copies += workingRevisions(revisions, m_node->snapshot.groups, item);
+    }
+}
+
 void StateReader::read(const StateItem &item, const NodeRecord &record, const Artifact *artifact,
                        const QVector<const Fact *> &facts, NodeState &into)
 {
@@ -341,6 +384,8 @@ void StateReader::read(const StateItem &item, const NodeRecord &record, const Ar
     const bool hasFiles = item.pattern.isEmpty() && item.object.isEmpty();
     if (!item.fact.isEmpty()) {
         addFacts(facts);
+    } else if (artifact && !item.earlierOf.isEmpty()) {
+        addEarlier(*artifact);
     } else if (artifact && !item.object.isEmpty()) {
         addObjects(*artifact); // each list says whether it is complete
     } else if (artifact && artifact->state == ArtifactState::NotApplicable && hasFiles
@@ -395,19 +440,27 @@ ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, co
     for (const Artifact &artifact : source.artifacts) {
         outputs.insert({artifact.node, artifact.probe}, &artifact);
     }
+    // Revisions need the workloads that they belong to.
+    auto items = mapped(knowledge.state(), [](const StateItem &each) { return &each; });
+    std::ranges::stable_partition(items, [](const StateItem *each) { return each->earlierOf.isEmpty(); });
     StateReader reader(knowledge);
     ClusterState state;
+    QSet<const StateItem *> readForCluster;
     for (const NodeRecord &record : source.nodes) {
         const Node &node = record.node;
         NodeState &own = state.nodes.emplace_back();
         own.snapshot = identityOf(record);
         own.role = node.role;
-        for (const StateItem &item : knowledge.state()) {
-            const bool isRead = item.copies.isEmpty() ? state.objects.sources.contains(item.id)
-                                                      : !state.objects.copies.isEmpty();
-            if (!item.isClusterWide || !isRead) {
-                reader.read(item, record, outputs.value({node.id, item.probe}), factsByNode.value(node.id),
-                            item.isClusterWide ? state.objects : own);
+        for (const StateItem *item : std::as_const(items)) {
+            if (readForCluster.contains(item)) {
+                continue;
+            }
+            const qsizetype copies = state.objects.copies.size();
+            reader.read(*item, record, outputs.value({node.id, item->probe}), factsByNode.value(node.id),
+                        item->isClusterWide ? state.objects : own);
+            if (state.objects.copies.size() > copies
+                || (item->copies.isEmpty() && state.objects.sources.contains(item->id))) {
+                readForCluster.insert(item);
             }
         }
     }

@@ -22,17 +22,18 @@ struct GroupSource {
     SourceRef of(const QString &name) const;
 };
 
-/// An earlier version of a file that the cluster has kept.
-struct FileCopy {
-    QString original; ///< its path
-    ObjectGroup settings; ///< `in` is where the copy is
+/// An earlier state that the cluster itself has kept: a copy of a file, a revision, or values in a log.
+struct EarlierState {
+    QString original; ///< the path of the file, the name of the API object, or else the StateItem::id
+    ObjectGroup settings; ///< `in` is where it was kept
+    QHash<QString, QDateTime> changedAt = {}; ///< by name, where a log says so; UTC
 };
 
 struct NodeState {
     NodeSnapshot snapshot; ///< without health and messages
     NodeRole role = NodeRole::Unknown; ///< as the inventory says
     QHash<QString, GroupSource> sources; ///< by the keys of NodeSnapshot::groups
-    QVector<FileCopy> copies;
+    QVector<EarlierState> copies;
     ObjectGroups atBoot; ///< what the next boot loads, where the packs know it
 };
 

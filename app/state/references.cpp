@@ -1,4 +1,4 @@
-// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-EarlierStaterightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
 #include "state/references.h"
@@ -164,21 +164,27 @@ void Comparer::addFromPeers(const NodeState &node)
 /// Of several copies of a file, the last one counts; one on the node comes after that of the cluster.
 void Comparer::addFromCopies(const NodeState &node)
 {
-    QMap<QString, ObjectGroup> copies;
-    for (const FileCopy &copy : m_state.objects.copies + node.copies) {
-        copies.insert(copy.original, copy.settings);
+    QMap<QString, EarlierState> copies;
+    for (const EarlierState &copy : m_state.objects.copies + node.copies) {
+        copies.insert(copy.original, copy);
     }
     for (const auto &[key, group] : node.snapshot.groups.asKeyValueRange()) {
-        if (!copies.contains(group.in)) {
+        const QString original = group.in.isEmpty() ? key : group.in;
+        const bool isRevision = group.kind == ObjectKind::ApiField;
+        // The baseline has the same changes, and those of earlier rollouts too.
+        if (!copies.contains(original)
+            || (isRevision && m_found.baselineTime.isValid() && m_baseline.snapshot.objects.contains(key))) {
             continue;
         }
-        const ObjectGroup copy = copies.take(group.in);
+        const EarlierState earlier = copies.take(original);
+        const ObjectGroup &copy = earlier.settings;
         const bool isInvalid = node.snapshot.groups.value(group.item).values.value(group.in) == kInvalid;
         const ObjectChange broken{
             {ObjectKind::File, group.in, {}}, group.in, kPresent, kInvalid, {}, group.item};
         for (const ObjectChange &change : isInvalid ? QVector{broken} : changesOfGroup(copy, group)) {
             AssessedChange &added = add(node, isInvalid ? group.item : key, change, {{key, copy}});
-            added.reference = ChangeReference::Copy;
+            added.reference = isRevision ? ChangeReference::Revision : ChangeReference::Copy;
+            added.modified = earlier.changedAt.value(change.object.name);
             added.referenceName = copy.in;
         }
     }
@@ -223,6 +229,7 @@ ChangeAssessment Comparer::run()
         addFromPeers(*node);
         addFromCopies(*node);
     }
+    addFromCopies(m_state.objects);
     std::ranges::for_each(nodes, [this](const NodeState *node) { addAtBoot(*node); });
     return m_found;
 }

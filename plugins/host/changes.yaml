@@ -3,7 +3,7 @@ errors:
   change-of-value:
     kind: change
     title: '{object} ({node}) was changed from {expected} to {actual}'
-    why: &changed 'It affects {component}, which fails or is needed by what fails. The baseline has the earlier state. Timing alone proves nothing: the cause is confirmed only if undoing the change helps.'
+    why: &changed 'It affects {component}, which fails or is needed by what fails. The earlier state is known to have worked. Timing alone proves nothing: the cause is confirmed only if undoing the change helps.'
     steps: &steps
       - text: 'Find out who changed {object} and why. Then restore it, and restart {component} if it reads it only at startup. Never go back on etcd data, a rotated credential or an upgrade.'
 

@@ -1,6 +1,16 @@
 state:
   os-release: {kind: resource, name: OS, fact: host.os}
   kernel: {kind: program, name: Linux, fact: host.kernel, readBy: {host: ['*']}, keep: ['*']}
+  kernel-parameters:
+    kind: setting
+    name: cmdline
+    probe: host.boots
+    section: current
+    pattern: &parameter '^boot (\S+) (\S+)'
+    perRole: true
+    readBy: {kubelet: ['*cgroup*'], network: [ipv6.disable, net.ifnames], runtime: [selinux, enforcing, apparmor, lsm]}
+  previous-kernel: {kind: program, name: journalctl -b -1, probe: host.boots, section: previous, pattern: '^boot (Linux) (\S+)', earlierOf: [kernel]}
+  previous-parameters: {kind: setting, name: journalctl -b -1, probe: host.boots, section: previous, pattern: *parameter, unless: '^boot Linux ', earlierOf: [kernel-parameters]}
   cgroup-file-system: {kind: mount, name: /sys/fs/cgroup, fact: host.cgroup, readBy: {kubelet: ['*'], runtime: ['*']}}
   selinux: {kind: setting, name: SELinux, fact: host.selinux, readBy: {host: ['*=enforcing']}}
   # Not the limits that the kernel derives from the amount of memory.
@@ -46,6 +56,8 @@ state:
     upgradeChanges: ['kube*', cri-tools]
     readBy: {kubelet: [kubelet], runtime: ['containerd*', 'cri-o*', runc, crun], cni: [kubernetes-cni]}
     keep: ['*']
+  dpkg-log: {kind: program, name: /var/log/dpkg.log, probe: host.packages, section: upgrades, pattern: &upgrade '^upgraded (\S+) \S+ (\S+)', earlierOf: [packages]}
+  dnf-log: {kind: program, name: /var/log/dnf.rpm.log, probe: host.packages, section: rpm-upgrades, pattern: *upgrade, earlierOf: [packages]}
   other-packages:
     kind: program
     name: package

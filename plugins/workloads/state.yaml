@@ -9,6 +9,7 @@ state:
     routine: &scaled ['* spec.replicas=1*', '* spec.replicas=2*', '* spec.replicas=3*', '* spec.replicas=4*', '* spec.replicas=5*', '* spec.replicas=6*', '* spec.replicas=7*', '* spec.replicas=8*', '* spec.replicas=9*']
     upgradeChanges: ['*[coredns].image']
     keep: ['* kube-system/*.image']
+  replica-sets: {kind: apiField, probe: workloads.api-objects, object: ReplicaSet, fields: [spec.template], earlierOf: [deployments]}
   daemon-sets:
     kind: apiField
     probe: workloads.api-objects
@@ -55,3 +56,8 @@ state:
     routine: ['added *']
   # Only those that no controller of Kubernetes maintains.
   endpoint-slices: {kind: apiField, probe: workloads.api-objects, object: EndpointSlice, fields: [metadata.labels], readBy: {workloads: ['added *']}}
+  # Admission refuses a request in words that name the reason. These are policy, and have no revert.
+  resource-quotas: {kind: apiField, probe: workloads.api-objects, object: ResourceQuota, fields: [spec], readBy: &admission {apiserver: ['*']}, minor: ['*']}
+  limit-ranges: {kind: apiField, probe: workloads.api-objects, object: LimitRange, fields: [spec], readBy: *admission, minor: ['*']}
+  validating-webhooks: {kind: apiField, probe: workloads.add-ons, object: ValidatingWebhookConfiguration, fields: [webhooks], readBy: *admission, minor: ['*']}
+  mutating-webhooks: {kind: apiField, probe: workloads.add-ons, object: MutatingWebhookConfiguration, fields: [webhooks], readBy: *admission, minor: ['*']}

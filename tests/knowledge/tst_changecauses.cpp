@@ -179,6 +179,49 @@ private slots:
                  u"tlsKey: ''\npassword:\n  value: withheld\nmaxPods: 110\n");
     }
 
+    void aRolloutIsComparedWithTheRevisionThatWorks_data()
+    {
+        QTest::addColumn<QByteArray>("from");
+        QTest::addColumn<QByteArray>("to");
+        QTest::addColumn<bool>("isBlamed");
+        const auto row = [](const char *name, const char *from, const char *to) -> QTestData & {
+            return QTest::newRow(name) << QByteArray(from) << QByteArray(to);
+        };
+        row("only the old one has a ready pod", "", "") << true;
+        row("neither has", R"("readyReplicas":1)", R"("readyReplicas":0)") << false;
+        row("both have", R"("readyReplicas":0)", R"("readyReplicas":1)") << false;
+    }
+
+    void aRolloutIsComparedWithTheRevisionThatWorks()
+    {
+        QFETCH(const QByteArray, from);
+        QFETCH(const QByteArray, to);
+        QFETCH(const bool, isBlamed);
+        Case checked = test::readCheckFixtures(inSources("tests/data/remembered.case"))->first().inspected;
+        std::ranges::find(checked.artifacts, kObjectsProbe, &Artifact::probe)->output.replace(from, to);
+        const Diagnosis diagnosis = diagnose(checked);
+        QCOMPARE(blamed(diagnosis),
+                 isBlamed ? QStringList{u"spec.template.spec.containers[web].image"_s} : QStringList());
+        const Fix fix = diagnosis.causes.value(0).fixes.value(0);
+        QCOMPARE(fix.actions.value(0).changes.value(0).to, isBlamed ? R"("web:1")" : "");
+    }
+
+    void logsHaveEarlierValues()
+    {
+        const Diagnosis diagnosis =
+            diagnose(test::readCheckFixtures(inSources("tests/data/remembered.case"))->last().inspected);
+        QStringList found = mapped(diagnosis.stateChanges.all, [](const AssessedChange &each) {
+            return QStringList{each.object.name, each.before, each.after, each.modified.toString(Qt::ISODate)}
+                .join(u' ')
+                .trimmed();
+        });
+        found.sort();
+        QCOMPARE(found,
+                 QStringList({u"Linux 6.1.9 6.12.1"_s, u"containerd 1.7.24-1 2.0.5-1 2026-11-22T06:25:00Z"_s,
+                              u"ipv6.disable default 1"_s}));
+        QCOMPARE(blamed(diagnosis), QStringList());
+    }
+
     void aCaseKeepsItsBaseline()
     {
         const QTemporaryDir directory;

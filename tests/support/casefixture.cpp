@@ -305,7 +305,7 @@ QByteArray storedManifests(const QByteArray &yaml, kube::Purpose purpose)
     QByteArray lines;
     const Json manifests = kube::jsonOfYaml(yaml);
     for (const Json &each : jsonItems(manifests)) {
-        const kube::Kind *kind = kube::kindNamed(textAt(each, "kind"), purpose);
+        const kube::Kind *kind = kube::keptKindNamed(textAt(each, "kind"), purpose);
         lines += kind ? kube::storedLine(each, *kind) : QByteArray();
     }
     for (const kube::Kind &kind : kube::kinds(purpose)) {

@@ -85,7 +85,7 @@ QString wordsOf(const CauseVerdict &cause, const Suspect &suspect, const FactSto
         || std::ranges::none_of(cause.proof,
                                 [&](const Evidence &each) { return facts.isTenantText(each.source); });
     // Without a baseline, these may only list how a recently modified file differs from the defaults.
-    if (suspect.isSinceBaseline()) {
+    if (suspect.isSinceWorking()) {
         QMap<QString, QString> values = cause.sentence.values;
         values.remove(u"node"_s); // where it is, and not what
         words << cause.fault.related
@@ -104,7 +104,7 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     const Fault &fault = cause.fault;
     // A change that the error names says more than a guess from the same error, and takes its place.
     const bool isGuess = !facts.knowledge().cause(cause.id) && cause.confidence != Confidence::Confirmed
-        && suspect.isSinceBaseline();
+        && suspect.isSinceWorking();
     const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
     const QString words = wordsOf(cause, suspect, facts);
     Changed found = suspect.changes;
@@ -116,7 +116,7 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     // A rule has only read the error of a component that went down after an edit of its own configuration.
     const bool isItsEdit = isLinked && cause.confidence == Confidence::Likely && cause.fixes.isEmpty()
         && cause.component == suspect.reader && !suspect.seemsHarmless && suspect.isReaderDown();
-    if (suspect.isSinceBaseline() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
+    if (suspect.isSinceWorking() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
         for (AssessedChange *each : likelyAmong(suspect)) {
             found += found.contains(each) ? Changed() : Changed{each};
         }
@@ -130,7 +130,7 @@ QString formOf(const Suspect &suspect, const AssessedChange &change)
     if (change.after == kInvalid) {
         return u"change-broke-syntax"_s;
     }
-    if (!suspect.isSinceBaseline()) {
+    if (!suspect.isSinceWorking()) {
         return change.before.isEmpty() ? u"change-extra"_s
             : change.after.isEmpty()   ? u"change-lacking"_s
                                        : u"change-differs"_s;
@@ -229,7 +229,7 @@ void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Cha
     const bool asks = !cause.fixes.isEmpty()
         && std::ranges::any_of(cause.fixes.first().options,
                                [](const FixOption &each) { return each.value.isEmpty(); });
-    const bool comesFirst = suspect.isSinceBaseline() && (asks || !isKnown(cause) || suspect.isReplacement());
+    const bool comesFirst = suspect.isSinceWorking() && (asks || !isKnown(cause) || suspect.isReplacement());
     cause.fixes = comesFirst ? revert.fixes + cause.fixes : cause.fixes + revert.fixes;
     cause.changes = revert.changes;
 }
@@ -248,7 +248,7 @@ void ChangeCauses::attachBest(CauseVerdict &cause, const QVector<Suspect> &suspe
         const QStringList own = QString(changes.first()->object.name + u' ' + changes.first()->after)
                                     .split(u' ', Qt::SkipEmptyParts);
         const std::pair fit(
-            suspect.isSinceBaseline(),
+            suspect.isSinceWorking(),
             qsizetype(std::ranges::count_if(own, [&](const QString &each) { return words.contains(each); })));
         if (!best || fit > bestFit) {
             best = &suspect;
@@ -264,7 +264,7 @@ void ChangeCauses::attachBest(CauseVerdict &cause, const QVector<Suspect> &suspe
 bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) const
 {
     const bool isCited = suspect.mention == Mention::Strong;
-    return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isSinceBaseline()
+    return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isSinceWorking()
         && (isCited || (!isKnown(cause) && !suspect.direct.isEmpty()));
 }
 
@@ -275,7 +275,7 @@ bool ChangeCauses::deservesCause(const Suspect &suspect) const
     // Nodes differ from each other, and from old copies, for many harmless reasons.
     const bool isOddOne = suspect.first().reference == ChangeReference::Peers && isOwn
         && suspect.changes.size() <= kFewDifferences;
-    if (!isCited && (suspect.seemsHarmless || (!suspect.isSinceBaseline() && !isOddOne))) {
+    if (!isCited && (suspect.seemsHarmless || (!suspect.isSinceWorking() && !isOddOne))) {
         return false;
     }
     const auto stands = [&](const CauseVerdict &each) {

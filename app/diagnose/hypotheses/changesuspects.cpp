@@ -34,7 +34,7 @@ bool isAbout(const FailureGroup &group, const QString &object)
 
 auto rankOf(const Suspect &suspect)
 {
-    return std::tuple(suspect.isSinceBaseline(), suspect.mention == Mention::Strong, !suspect.seemsHarmless,
+    return std::tuple(suspect.isSinceWorking(), suspect.mention == Mention::Strong, !suspect.seemsHarmless,
                       suspect.isReaderDown(), suspect.isOnlyWhereReaderFails, !suspect.direct.isEmpty(),
                       suspect.mention, suspect.first().modified);
 }
@@ -170,7 +170,7 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         return std::nullopt;
     }
     // A difference that the healthy node already had is harmless.
-    if (!isSinceBaseline && m_diagnosis.stateChanges.baselineTime.isValid()
+    if (!change.isSinceWorking() && m_diagnosis.stateChanges.baselineTime.isValid()
         && !m_diagnosis.stateChanges.notCompared.contains(change.nodes.value(0))) {
         return std::nullopt;
     }
@@ -251,10 +251,10 @@ QVector<Suspect> SuspectFinder::run()
         if (!suspect || m_failures.isEmpty()) {
             continue;
         }
-        if (suspect->explained.isEmpty() && suspect->isSinceBaseline()) {
+        if (suspect->explained.isEmpty() && suspect->isSinceWorking()) {
             harmless.insert(keyOf(change));
         }
-        if (std::ranges::all_of(suspect->direct, &Symptom::isPath) && suspect->isSinceBaseline()) {
+        if (std::ranges::all_of(suspect->direct, &Symptom::isPath) && suspect->isSinceWorking()) {
             whereReaderWorks.insert(keyOf(change));
         }
         const QString file = QStringList{change.node, QString::number(int(change.reference)), change.item,

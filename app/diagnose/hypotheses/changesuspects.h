@@ -26,7 +26,7 @@ struct Suspect {
     bool isOnlyWhereReaderFails = false; ///< of one of its changes; a test of a path does not count
 
     const AssessedChange &first() const { return *changes.first(); }
-    bool isSinceBaseline() const { return first().reference == ChangeReference::Baseline; }
+    bool isSinceWorking() const { return first().isSinceWorking(); }
     bool isReaderDown() const;
     /// So many settings differ that the file was not edited, but replaced.
     bool isReplacement() const;

@@ -107,7 +107,11 @@ Mention mentionOf(const ObjectChange &change, const QString &message)
     const bool isMissingProgram =
         object.kind == ObjectKind::Program && object.name.startsWith(u'/') && change.after.isEmpty();
     if (object.kind == ObjectKind::File || object.kind == ObjectKind::ApiObject || isMissingProgram) {
-        return hasWord(message, object.name.section(u'/', -1)) ? Mention::Strong : Mention::None;
+        const QString name = object.name.section(u'/', -1);
+        // "ClusterRoleBinding admins"
+        return hasWord(message, object.kind == ObjectKind::ApiObject ? name.section(u' ', -1) : name)
+            ? Mention::Strong
+            : Mention::None;
     }
     // The name of a rule or a route is all that there is to it.
     const bool hasKeys = !object.in.isEmpty() || object.kind == ObjectKind::Sysctl;

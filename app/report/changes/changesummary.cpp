@@ -53,7 +53,7 @@ bool isIn(ChangeView view, const AssessedChange &change)
     case ChangeView::Baseline:
         return change.reference == Baseline;
     case ChangeView::Peers:
-        return change.reference == Peers || change.reference == Copy;
+        return change.reference == Peers || change.reference == Copy || change.reference == Revision;
     case ChangeView::NextBoot:
         break;
     }

@@ -130,7 +130,7 @@ void Narrator::addChange(const CauseVerdict &verdict, ReportedCause &cause) cons
     }
     if (verdict.changes.size() > 1 || !verdict.id.endsWith(u'.' + change->item)) {
         cause.faultRows.prepend(
-            {change->reference == ChangeReference::Baseline
+            {change->isSinceWorking()
                  ? m_words.say(QT_TRANSLATE_NOOP("report", "Changed"))
                  : m_words.say(QT_TRANSLATE_NOOP("report", "Differs from %1")).arg(change->referenceName),
              text});

@@ -11,6 +11,16 @@ probes:
     seconds: 8
     kilobytes: 256
 
+  host.boots:
+    component: host
+    suggest: false
+    writer: root
+    wave: 2
+    title: The kernel and its parameters, in this boot and the previous one
+    ask: cat /proc/cmdline; journalctl -k -b -1 --no-pager | head -n 5
+    run: !file boots.sh
+    kilobytes: 8
+
   host.copies:
     component: host
     suggest: false

@@ -37,6 +37,8 @@ private slots:
     void crictlReportsTheMembersOfADegradedEtcd();
     void firewalldOpensThePortsOfIncludedServices();
     void unreadableEtcdDataIsNotAbsent();
+    void readsUpgradesFromTheLogOfDnf();
+    void keepsOnlyKnownKernelParameters();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id, ShellSetup setup = plainShell()) const
@@ -68,6 +70,37 @@ void TestProbeOutputs::calicoPolicyIsNotABinary()
     const QByteArray said = answer(node, "cni.binaries");
     QVERIFY2(said.contains("main calico\n") && said.contains("found portmap"), said.constData());
     QVERIFY2(!said.contains("nowhere"), said.constData());
+}
+
+void TestProbeOutputs::readsUpgradesFromTheLogOfDnf()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /var/log/dnf.rpm.log\n"
+                      "2026-05-01T09:12:30+0200 SUBDEBUG Upgrade: containerd.io-2.1.5-1.el9.x86_64\n"
+                      "2026-05-01T09:12:31+0200 SUBDEBUG Upgrade: runc-4:1.2.4-1.el9.x86_64\n"
+                      "2026-05-01T09:12:32+0200 SUBDEBUG Upgrade: vim-2:9.1-2.el9.x86_64\n"
+                      "2026-05-01T09:12:40+0200 SUBDEBUG Upgraded: containerd.io-1.7.27-3.1.el9.x86_64\n"
+                      "2026-05-01T09:12:41+0200 SUBDEBUG Upgraded: runc-4:1.1.12-4.el9.x86_64\n"
+                      "2026-05-01T09:12:42+0200 SUBDEBUG Upgraded: vim-2:9.0-1.el9.x86_64\n")
+            && node.putProgram(QStringLiteral("rpm"), ":"));
+    QByteArrayList said = answer(node, "host.packages").split('\n');
+    said.removeIf([](const QByteArray &line) { return !line.startsWith("upgraded "); });
+    QCOMPARE(said,
+             QByteArrayList({"upgraded containerd.io 2026-05-01T07:12:40Z 1.7.27-3.1.el9 2.1.5-1.el9",
+                             "upgraded runc 2026-05-01T07:12:41Z 1.1.12-4.el9 1.2.4-1.el9"}));
+}
+
+void TestProbeOutputs::keepsOnlyKnownKernelParameters()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /proc/cmdline\nro ipv6.disable=1 ds=nocloud;s=PLANTED\n")
+            && node.putProgram(QStringLiteral("journalctl"),
+                               "echo 'Linux version 6.1.0-18-amd64 (gcc-12) #1 SMP'; "
+                               "echo 'Command line: ro selinux=0 ds=PLANTED'; "
+                               "echo 'Kernel command line: ro selinux=0 ds=PLANTED'"));
+    QByteArrayList said = answer(node, "host.boots").trimmed().split('\n');
+    said.removeIf([](const QByteArray &line) { return line.endsWith(" default"); });
+    QCOMPARE(said, QByteArrayList({"boot ipv6.disable 1", "boot Linux 6.1.0-18-amd64", "boot selinux 0"}));
 }
 
 void TestProbeOutputs::stripsPasswordFromUrl()
