@@ -1,4 +1,4 @@
-// SPDX-EarlierStaterightText: 2026 The Gordian authors
+// SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
 #include "state/messages.h"
