@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 gordian_add_module(diagnose
-    SOURCES changes.cpp combinedfix.cpp coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
+    SOURCES combinedfix.cpp coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
             nextprobes.cpp preflight.cpp rejectedsetting.cpp revertfix.cpp revertparameters.cpp textrenderer.cpp
             timeline.cpp vertices.cpp
             facts/comparison.cpp facts/evaluator.cpp facts/evidenceset.cpp facts/factstore.cpp facts/outputstatus.cpp

@@ -9,7 +9,7 @@
 #include "core/case.h"
 #include "core/diagnosis.h"
 #include "core/result.h"
-#include "diagnose/changes.h"
+#include "state/results.h"
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
 #include "pluginhost/pluginhost.h"

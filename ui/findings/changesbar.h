@@ -5,7 +5,7 @@
 // Cluster changes since the previous diagnosis, shown below the verdict until closed or another diagnosis
 // starts. Owned by the page; GUI thread.
 
-#include "diagnose/changes.h"
+#include "state/results.h"
 #include "findings/findingsnames.h"
 
 #include <QFrame>

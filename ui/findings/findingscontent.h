@@ -4,7 +4,7 @@
 
 // Content of the findings page. Plain values with shared data: cheap to copy; any thread.
 
-#include "diagnose/changes.h"
+#include "state/results.h"
 #include "findings/findingsnames.h"
 #include "report/summary/narrative.h"
 

@@ -7,7 +7,7 @@
 #include "report/formats/jsonvalues.h"
 #include "report/summary/caseformatter.h"
 #include "report/summary/clustercheck.h"
-#include "report/summary/failurechain.h"
+#include "state/results.h"
 
 #include <QRegularExpression>
 
@@ -19,48 +19,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct SavedCheck {
-    ClusterSnapshot snapshot;
-    QMap<QString, QString> failures; ///< by node name and check
-    QHash<QString, Health> results; ///< the same keys
-    QMap<QString, QString> causes; ///< by node name and cause
-    bool hasGaps = false;
-};
-
-SavedCheck savedCheckOf(const ReportInput &input, const Phrases &phrases)
+/// An ID depends on how the node was addressed, so the nodes of two cases are paired by name.
+LaterNodeIds laterIdsOf(const ClusterSnapshot &before, const ClusterSnapshot &after)
 {
-    const Diagnosis &diagnosis = input.diagnosis;
-    const CaseFormatter words(input, phrases);
-    SavedCheck check{snapshotOf(input.investigated, diagnosis, input.knowledge),
-                     {},
-                     {},
-                     {},
-                     hasRelevantGaps(diagnosis.coverage)};
-    for (const Finding &each : diagnosis.findings) {
-        const QString key = words.nodeName(each.node) + u'/' + each.id;
-        check.results.insert(key, each.health);
-        if (each.health == Health::Failed || each.health == Health::Blocked) {
-            check.failures.insert(
-                key, u"%1: %2"_s.arg(words.on(words.in(each.title), {each.node}), words.in(each.says)));
-        }
+    LaterNodeIds ids;
+    for (const NodeSnapshot &node : before.nodes) {
+        const NodeSnapshot *same = sameNodeIn(after, NodeSnapshot{node.id, node.name, node.health, {}});
+        // The ID of a node that is gone may now be that of another.
+        ids.insert(node.id, same ? same->id : QString(u"gone " + node.id));
     }
-    for (const CauseVerdict &each : diagnosis.causes) {
-        if (isStatedCause(each)) {
-            check.causes.insert(words.nodeName(each.node) + u'/' + each.id, words.in(each.sentence));
-        }
-    }
-    return check;
+    return ids;
 }
 
-QStringList addedIn(const QMap<QString, QString> &after, const QMap<QString, QString> &before)
+QStringList linesOf(const QVector<const Finding *> &failures, const CaseFormatter &words)
 {
-    QStringList added;
-    for (const auto &[key, text] : after.asKeyValueRange()) {
-        if (!before.contains(key)) {
-            added << text;
-        }
-    }
-    return added;
+    QStringList lines = mapped(failures, [&](const Finding *each) {
+        return u"%1: %2"_s.arg(words.on(words.in(each->title), {each->node}), words.in(each->says));
+    });
+    lines.sort();
+    return lines;
 }
 
 /// A failure may involve another node, such as the target of a network test.
@@ -75,26 +52,28 @@ bool namesAny(const QString &failure, const QStringList &nodes)
 
 CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &later, const Phrases &phrases)
 {
-    const SavedCheck before = savedCheckOf(earlier, phrases);
-    const SavedCheck after = savedCheckOf(later, phrases);
+    const ClusterSnapshot before = snapshotOf(earlier.investigated, earlier.diagnosis, earlier.knowledge);
+    const ClusterSnapshot after = snapshotOf(later.investigated, later.diagnosis, later.knowledge);
+    const LaterNodeIds ids = laterIdsOf(before, after);
+    const FailureChanges failures = failuresBetween(earlier.diagnosis, later.diagnosis, ids);
+    const CaseFormatter earlierWords(earlier, phrases);
+    const CaseFormatter words(later, phrases);
     CheckDifference found;
-    found.settings = compareChecks(before.snapshot, after.snapshot, later.knowledge);
-    found.period =
-        u"%1 → %2"_s.arg(phrases.timePoint(before.snapshot.time), phrases.timePoint(after.snapshot.time));
-    found.appeared = addedIn(after.failures, before.failures);
-    if (found.appeared.isEmpty() && !after.failures.isEmpty()) {
-        found.appeared = addedIn(after.causes, before.causes); // the same checks fail for another reason
-    }
-    for (const auto &[key, text] : before.failures.asKeyValueRange()) {
-        const Health now = after.results.value(key, Health::Unknown);
-        if (now == Health::Healthy && !namesAny(text, found.settings.unmatchedNodes)) {
-            found.resolved << text;
-        } else if (now == Health::Healthy || now == Health::Unknown) {
-            found.unverified << text;
+    found.settings = compareChecks(before, after, later.knowledge);
+    found.period = u"%1 → %2"_s.arg(phrases.timePoint(before.time), phrases.timePoint(after.time));
+    found.appeared = linesOf(failures.appeared, words);
+    if (found.appeared.isEmpty() && failures.hasFailures) { // the same checks fail for another reason
+        for (const CauseChange &each : changesBetween(earlier.diagnosis, later.diagnosis, ids).appeared) {
+            found.appeared += each.isStated ? QStringList{words.in(each.sentence)} : QStringList();
         }
     }
+    found.unverified = linesOf(failures.unverified, earlierWords);
+    for (const QString &line : linesOf(failures.resolved, earlierWords)) {
+        (namesAny(line, found.settings.unmatchedNodes) ? found.unverified : found.resolved) << line;
+    }
     found.isComplete = found.settings.unmatchedNodes.isEmpty() && found.unverified.isEmpty()
-        && !found.settings.isCut && !before.hasGaps && !after.hasGaps;
+        && !found.settings.isCut && !hasRelevantGaps(earlier.diagnosis.coverage)
+        && !hasRelevantGaps(later.diagnosis.coverage);
     return found;
 }
 

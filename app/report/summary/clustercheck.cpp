@@ -8,6 +8,7 @@
 #include "report/changes/changesummary.h"
 #include "report/summary/preflightsummary.h"
 #include "report/visibletext.h"
+#include "state/results.h"
 
 #include <QRegularExpression>
 
@@ -177,19 +178,14 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
 QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCheck &after)
 {
     QVector<ClusterChange> changes;
-    const QVector<NodeSnapshot> &earlier = before.snapshot.nodes;
-    for (const NodeSnapshot &node : after.snapshot.nodes) {
-        const auto old = std::ranges::find(earlier, node.id, &NodeSnapshot::id);
-        if (old != earlier.cend() && old->health != node.health) {
-            ClusterChange &change = changes.emplace_back();
-            forEachCheckLanguage([&](const Phrases &phrases) {
-                setCheckText(change.subject, phrases,
-                             phrases.say(QT_TRANSLATE_NOOP("report", "Health of %1")).arg(node.name));
-                setCheckText(
-                    change.detail, phrases,
-                    QStringLiteral("%1 → %2").arg(phrases.health(old->health), phrases.health(node.health)));
-            });
-        }
+    for (const HealthChange &node : nodeHealthBetween(before.snapshot, after.snapshot)) {
+        ClusterChange &change = changes.emplace_back();
+        forEachCheckLanguage([&](const Phrases &phrases) {
+            setCheckText(change.subject, phrases,
+                         phrases.say(QT_TRANSLATE_NOOP("report", "Health of %1")).arg(node.name.in({})));
+            setCheckText(change.detail, phrases,
+                         QStringLiteral("%1 → %2").arg(phrases.health(node.before), phrases.health(node.after)));
+        });
     }
     if (changes.isEmpty() && before.summary != after.summary) {
         ClusterChange &change = changes.emplace_back();

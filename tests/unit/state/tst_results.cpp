@@ -3,11 +3,11 @@
 
 // Tests which changes between two diagnoses are reported, and which must not be.
 
-#include "diagnose/changes.h"
+#include "state/results.h"
 
 #include <QTest>
 
-namespace tst_changes {
+namespace tst_results {
 
 using namespace gordian;
 
@@ -46,7 +46,7 @@ const auto kEtcd = QStringLiteral("etcd");
 
 } // namespace
 
-class TestChanges : public QObject {
+class TestResults : public QObject {
     Q_OBJECT
 
 private slots:
@@ -56,7 +56,7 @@ private slots:
     void sameDiagnosisHasNoChanges();
 };
 
-void TestChanges::resolvedNewAndRemainingCauses()
+void TestResults::resolvedNewAndRemainingCauses()
 {
     Diagnosis before;
     before.vertices = {vertex(kRuntime, Health::Failed), vertex(kEtcd, Health::Failed)};
@@ -72,7 +72,7 @@ void TestChanges::resolvedNewAndRemainingCauses()
     QVERIFY(changes.any());
 }
 
-void TestChanges::unevaluatedCauseIsNotResolved()
+void TestResults::unevaluatedCauseIsNotResolved()
 {
     Diagnosis before;
     before.vertices = {vertex(kRuntime, Health::Failed)};
@@ -88,7 +88,7 @@ void TestChanges::unevaluatedCauseIsNotResolved()
     QCOMPARE(ids(changes.undetermined), QStringList{QStringLiteral("driver")});
 }
 
-void TestChanges::reportsOnlyChangedHealth()
+void TestResults::reportsOnlyChangedHealth()
 {
     Diagnosis before;
     before.vertices = {vertex(kRuntime, Health::Failed), vertex(kEtcd, Health::Healthy)};
@@ -102,7 +102,7 @@ void TestChanges::reportsOnlyChangedHealth()
     QCOMPARE(changes.health.first().after, Health::Healthy);
 }
 
-void TestChanges::sameDiagnosisHasNoChanges()
+void TestResults::sameDiagnosisHasNoChanges()
 {
     Diagnosis same;
     same.vertices = {vertex(kRuntime, Health::Failed)};
@@ -112,8 +112,8 @@ void TestChanges::sameDiagnosisHasNoChanges()
     QCOMPARE(changes.persisted.size(), 1);
 }
 
-QTEST_GUILESS_MAIN(TestChanges)
+QTEST_GUILESS_MAIN(TestResults)
 
-} // namespace tst_changes
+} // namespace tst_results
 
-#include "tst_changes.moc"
+#include "tst_results.moc"
