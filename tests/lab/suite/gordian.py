@@ -44,13 +44,14 @@ def name_of(offer):
 class Gordian:
     """One workstation, with its own home directory, for one cluster."""
 
-    def __init__(self, cluster, log):
+    def __init__(self, cluster, log, has_baseline=True):
         self.cluster = cluster
         self.home = pathlib.Path(tempfile.mkdtemp(dir=cluster.work))
         self.home_when_checked = self.home.with_suffix(".checked")
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(self.home), "LANG": "C.UTF-8", "NO_COLOR": "1", "TERM": "dumb"}
         self.connection = ["--identity", cluster.node["cp1"]["key"], "--known-hosts", str(cluster.known), "--ssh-config", "none"]
         self.saved = self.logins(cluster.members())
+        self.has_baseline = has_baseline  # False: every diagnosis is the first one of this cluster
         self.log = log
         self.run("clusters", "add", SAVED_CLUSTER, *self.saved, "--identity", cluster.node["cp1"]["key"], "--ssh-config", "none")
 
@@ -108,7 +109,7 @@ class Gordian:
         report, case = self.cluster.work / "report.json", self.cluster.work / "run.gordian"
         report.unlink(missing_ok=True)
         case.unlink(missing_ok=True)
-        targets = ["--cluster", SAVED_CLUSTER] if self.logins(nodes) == self.saved else self.logins(nodes)
+        targets = ["--cluster", SAVED_CLUSTER] if self.has_baseline and self.logins(nodes) == self.saved else self.logins(nodes)
         start = time.monotonic()
         code, output = self.run("diagnose", *targets, *self.connection, "--quiet", f"--json={report}", "--case", case)
         if not report.exists():

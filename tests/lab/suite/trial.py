@@ -35,8 +35,9 @@ def yes_if(condition):
 class Site:
     """A cluster with its operator's workstation. Incidents follow each other on it."""
 
-    def __init__(self, cluster):
+    def __init__(self, cluster, has_baseline=True):
         self.cluster = cluster
+        self.has_baseline = has_baseline
         self.prints = Fingerprints(cluster)
         self.gordian = None
         self.is_running = False
@@ -47,7 +48,7 @@ class Site:
             self.is_running = True
             if self.gordian:
                 self.gordian.forget_incidents()
-        self.gordian = self.gordian or Gordian(self.cluster, log)
+        self.gordian = self.gordian or Gordian(self.cluster, log, self.has_baseline)
         self.gordian.log = log
 
     def give_up(self):
