@@ -95,9 +95,9 @@ constexpr auto kKinds = std::to_array<Kind>({
      "&labelSelector=endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"},
     {"ResourceQuota", "v1", "resourcequotas", "", true, "spec{hard}", "", false},
     {"LimitRange", "v1", "limitranges", "", true, "spec{limits}", "", false},
-    // Those without pods outnumber the pods of many clusters.
-    {"ReplicaSet", "apps/v1", "replicasets", "", true, GORDIAN_TEMPLATE " status{replicas readyReplicas}",
-     "&fieldSelector=status.replicas!=0", false},
+    // The API server rejects the documented field selector status.replicas.
+    {"ReplicaSet", "apps/v1", "replicasets", "", true, GORDIAN_TEMPLATE " status{replicas readyReplicas}", "",
+     false},
     // Last, so that they are newer than the status that they explain, and the first to be cut off.
     {"Event", "v1", "events", "ev", true,
      "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
@@ -303,7 +303,7 @@ bool isRoutineEvent(const Json &event)
     return textAt(event, "type") == u"Normal" && !telling.contains(textAt(event, "reason"));
 }
 
-/// A dump has these too.
+/// They outnumber the pods of many clusters.
 bool isRevisionWithoutPods(const Json &object, const Kind &kind)
 {
     return QByteArrayView(kind.name) == QByteArrayView("ReplicaSet") && at(object, "status.replicas") == 0;
