@@ -3,11 +3,17 @@ checks:
     component: coredns
     title: CoreDNS API server connectivity
     outcomes:
+      - if:
+          all:
+            - &waits seen coredns.log.waiting within 1 minutes and not seen coredns.log.reloaded within 1 minutes
+            - not seen coredns.log.no-api within 15 minutes
+            - check connectivity.dns is healthy
+        healthy: CoreDNS waited for the API when it started, and now resolves cluster names
       # A pod that waits says so at each readiness probe, every 10 s. Each waits for a moment during a reload.
       - if:
           any:
             - seen coredns.log.no-api within 15 minutes
-            - seen coredns.log.waiting within 1 minutes and not seen coredns.log.reloaded within 1 minutes
+            - *waits
         failed: 'CoreDNS cannot read Services from the API'
     otherwise: {healthy: 'No API errors in the CoreDNS log'}
 

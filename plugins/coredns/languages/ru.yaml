@@ -292,3 +292,5 @@ texts:
     ru: 'Отменить изменение, сохранив остальные настройки.'
   - en: 'the CoreDNS pods are ready'
     ru: 'поды CoreDNS готовы'
+  - en: 'CoreDNS waited for the API when it started, and now resolves cluster names'
+    ru: 'CoreDNS ждал API при запуске, а теперь разрешает имена кластера'
