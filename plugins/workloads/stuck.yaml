@@ -250,7 +250,7 @@ errors:
     order: 75
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=\d+ restarts=(?:[2-9]|\d\d+)) brief=true'
+    line: '^\S+ Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=(?:\d+ restarts=(?:[2-9]|\d\d+)|[12] restarts=1)) brief=true'
     ends: true
     title: '{object} keeps exiting before it becomes Ready'
     why: >-
