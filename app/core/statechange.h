@@ -16,6 +16,8 @@ namespace gordian {
 /// The value of an object that only exists or does not, and that of a file that cannot be parsed.
 inline constexpr QLatin1String kPresent("present");
 inline constexpr QLatin1String kInvalid("invalid");
+/// That of a file of which only the time of its last change is known.
+inline constexpr QLatin1String kModified("modified");
 
 struct ObjectChange {
     ObjectRef object;
@@ -40,6 +42,8 @@ enum class ChangeReference {
     Peers, ///< healthy nodes, which all agree
     Copy, ///< what a package manager, kubeadm or an operator kept of a file, or a log of its value
     NextBoot, ///< `before` runs now, and the next boot loads `after`
+    Defaults, ///< those of the installer, for a file that was modified lately; `before` may be a glob
+    Timestamp, ///< nowhere: only the time of the file shows that it was modified
 };
 
 /// In the order of display.

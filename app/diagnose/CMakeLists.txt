@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 gordian_add_module(diagnose
     SOURCES combinedfix.cpp coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
-            nextprobes.cpp preflight.cpp rejectedsetting.cpp revertfix.cpp revertparameters.cpp textrenderer.cpp
+            nextprobes.cpp preflight.cpp rejectedsetting.cpp revertfix.cpp textrenderer.cpp
             timeline.cpp vertices.cpp
             facts/comparison.cpp facts/evaluator.cpp facts/evidenceset.cpp facts/factstore.cpp facts/outputstatus.cpp
             facts/parserwatchdog.cpp facts/patternfacts.cpp facts/peervalues.cpp facts/podstates.cpp
             facts/provenance.cpp facts/reader.cpp facts/ruleevaluator.cpp facts/version.cpp
             grading/candidate.cpp grading/causalchain.cpp grading/grading.cpp grading/impact.cpp
             hypotheses/changecauses.cpp hypotheses/changesuspects.cpp hypotheses/citation.cpp
-            hypotheses/configchanges.cpp hypotheses/dependencies.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
+            hypotheses/dependencies.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
             hypotheses/objectcauses.cpp hypotheses/objectvalues.cpp hypotheses/tracing.cpp hypotheses/workloadcauses.cpp
             logs/errorcatalog.cpp logs/errormatches.cpp logs/instance.cpp logs/logindex.cpp logs/logtail.cpp
             logs/meanings.cpp

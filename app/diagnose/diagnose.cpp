@@ -48,7 +48,7 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
         eval.add(finding);
     }
     diagnosis.facts = facts.allFacts();
-    addChangeCauses(eval, impact, symptoms, diagnosis);
+    addChangeCauses(eval, catalog, impact, symptoms, diagnosis);
     for (CauseVerdict &cause : diagnosis.causes) {
         cause.proof = eval.textRenderer().withSources(cause.proof);
         cause.supports = eval.textRenderer().withSources(cause.supports);

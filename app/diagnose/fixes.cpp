@@ -110,7 +110,7 @@ private:
     QStringList takeEvidence(const QString &pattern)
     {
         static const QRegularExpression placeholder(
-            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual|object\.words)[a-z][\w.-]*\})"));
+            QStringLiteral(R"(\{(?!path\.|option\.|object\.words)[a-z][\w.-]*\})"));
         QStringList values;
         for (auto match = placeholder.globalMatch(pattern); match.hasNext();) {
             values += plain(match.next().captured()).split(u',');

@@ -5,6 +5,7 @@
 
 #include "core/fixing/confinement.h"
 #include "core/lists.h"
+#include "core/text/glob.h"
 #include "diagnose/fixes.h"
 #include "state/apifields.h"
 #include "state/configfile.h"
@@ -42,6 +43,15 @@ RevertObstacle obstacleTo(const AssessedChange &change, const StateItem &item, c
         || (isNewFile && !keptSettingsIn(change.currentText.toUtf8(), change.file(), item, true).isEmpty())) {
         return RevertObstacle::Irreversible;
     }
+    if (change.before.contains(u"withheld")) {
+        return RevertObstacle::NoContent;
+    }
+    // The setting may have been there for years, and several may only work together.
+    if (change.reference == ChangeReference::Defaults) {
+        const bool isSafe =
+            change.before.isEmpty() ? describesChange(item.tuning, change) : !isGlob(change.before);
+        return isSafe && isAlone ? RevertObstacle::None : RevertObstacle::Protected;
+    }
     // Another node's value, or an old copy's, may never have been right for this one. And hardening must not
     // be undone along with other settings.
     const bool isProtected = tableProtecting(change.object.name, knowledge.settings());
@@ -78,6 +88,26 @@ bool touchesKeptSetting(const AssessedChange &file, const StateItem &item, const
         || std::ranges::any_of(extraWords(file.currentText, QString::fromUtf8(reverted)), isKept);
 }
 
+/// Without the lines of the settings that the file has lost and does not get back, such as a secret. A file
+/// that was replaced differs in too many lines to find those by trial.
+QByteArray withoutOtherLosses(const AssessedChange &change, TextFormat format, const QStringList &names)
+{
+    const QByteArray reference = change.referenceText.toUtf8();
+    const auto now = settingsOfText(format, change.currentText.toUtf8());
+    const auto before = settingsOfText(format, reference);
+    QSet<int> lost;
+    QSet<int> needed;
+    for (const FileSetting &each : now &&before ? before->all : QVector<FileSetting>()) {
+        const bool isLost = !names.contains(each.name) && !findBy(now->all, each.name, &FileSetting::name);
+        (isLost ? lost : needed).insert(each.line);
+    }
+    QByteArrayList lines = reference.split('\n');
+    for (int line = int(lines.size()); line > 0; --line) {
+        lines.remove(line - 1, lost.contains(line) && !needed.contains(line) ? 1 : 0);
+    }
+    return lines.join('\n');
+}
+
 /// Empty if the reference does not have what it takes.
 QVector<Action> completed(Action action, const StateItem &item, const Changed &changes)
 {
@@ -104,8 +134,12 @@ QVector<Action> completed(Action action, const StateItem &item, const Changed &c
         return isPossible ? QVector{action} : QVector<Action>();
     }
     action.format = formatOfFile(first.file(), reference);
-    action.changes = {{TextChange::Kind::Revert, names, reference, {}, {}}};
-    const auto result = withSettingsReverted(first.currentText.toUtf8(), reference, action.format, names);
+    const auto revertFrom = [&](const QByteArray &text) {
+        action.changes = {{TextChange::Kind::Revert, names, text, {}, {}}};
+        return withSettingsReverted(first.currentText.toUtf8(), text, action.format, names);
+    };
+    auto result = revertFrom(reference);
+    result = result ? result : revertFrom(withoutOtherLosses(first, action.format, names));
     return result && !(names.isEmpty() && touchesKeptSetting(first, item, *result)) ? QVector{action}
                                                                                     : QVector<Action>();
 }

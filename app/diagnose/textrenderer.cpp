@@ -331,9 +331,8 @@ std::optional<QString> TextRenderer::fillPlain(const QString &text, const QStrin
     const QString filled = substitute(text, [&](const QString &name) {
         const QStringList words = wordsOf(name, node, component, evidenceSet);
         const QString inside = words.join(u',');
-        const bool isFromPack = name == u"difference.usual";
         isPlain = isPlain && !inside.isEmpty()
-            && (isFromPack || std::ranges::all_of(words, name == kObjectWords ? isObjectWord : isPlainWord));
+            && std::ranges::all_of(words, name == kObjectWords ? isObjectWord : isPlainWord);
         return quoting == Quoting::Pattern ? QRegularExpression::escape(inside) : inside;
     });
     return isPlain ? std::optional(filled) : std::nullopt;

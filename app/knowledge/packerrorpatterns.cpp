@@ -18,8 +18,7 @@ void readKind(const Cursor &at, ErrorPattern &result)
 {
     using enum ErrorPattern::Kind;
     const QStringList kinds =
-        QStringLiteral("reason symptom duty stuck difference dependency endpoint failure success change")
-            .split(u' ');
+        QStringLiteral("reason symptom duty stuck dependency endpoint failure success change").split(u' ');
     result.kind = ErrorPattern::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
     result.problem = at.text("problem");
     result.kind = result.problem.isEmpty() ? result.kind : Object;
@@ -63,10 +62,10 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
 
 void PackLoader::readErrorPattern(const Cursor &at)
 {
-    if (!at.object({"id",        "order",        "kind",   "line",    "unless",    "keep",
-                    "in",        "ends",         "proof",  "title",   "why",       "steps",
-                    "sources",   "quotes",       "checks", "error",   "component", "scope",
-                    "suspected", "afterSeconds", "object", "problem", "fact"})) {
+    if (!at.object({"id",           "order",  "kind",    "line",      "unless", "in",
+                    "ends",         "proof",  "title",   "why",       "steps",  "sources",
+                    "quotes",       "checks", "error",   "component", "scope",  "suspected",
+                    "afterSeconds", "object", "problem", "fact"})) {
         return;
     }
     ErrorPattern result;
@@ -86,16 +85,9 @@ void PackLoader::readErrorPattern(const Cursor &at)
     result.component = at.has("component") || result.kind == ErrorPattern::Kind::Failure
         ? component(at, "component")
         : QString();
-    // A table: each row is a whole line, with or without the dash of a list.
-    if (at.has("unless") && at.child("unless").json().is_array()) {
-        result.usual = at.texts("unless");
-        result.unless = QStringLiteral("^(?:- )?(?:%1)$").arg(m_anyDistro.filled(result.usual.join(u'|')));
-    } else {
-        result.unless = at.text("unless");
-    }
-    result.keep = at.text("keep");
-    for (const auto &[key, pattern] : {std::pair("unless", result.unless), std::pair("keep", result.keep),
-                                       std::pair("error", result.error)}) {
+    result.unless = at.text("unless");
+    for (const auto &[key, pattern] :
+         {std::pair("unless", result.unless), std::pair("error", result.error)}) {
         if (const QString mistake = at.has(key) ? linePatternError(pattern) : QString(); !mistake.isEmpty()) {
             at.child(key).error(mistake);
         }

@@ -306,7 +306,7 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
 
 void PackLoader::readSettings(const Cursor &at)
 {
-    if (!at.object({"id", "title", "protected", "in", "known", "obsolete", "renamed", "tuning"})) {
+    if (!at.object({"id", "title", "protected", "in", "known", "obsolete", "renamed"})) {
         return;
     }
     id(at, "id", QStringLiteral("settings"), kKebab);
@@ -325,7 +325,6 @@ void PackLoader::readSettings(const Cursor &at)
     result.in = references(at, "in", Reference::Kind::Probe);
     result.known = words("known");
     result.obsolete = words("obsolete");
-    result.tuning = words("tuning");
     for (const QString &pair : words("renamed")) {
         if (pair.count(u'=') != 1) {
             at.child("renamed").error(QStringLiteral("\"%1\" must have the form OLD=NEW").arg(pair));

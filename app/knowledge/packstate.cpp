@@ -58,12 +58,30 @@ void readRelevance(const Cursor &at, StateItem &item, PackLintInfo &notes)
     item.upgradeChanges = at.texts("upgradeChanges");
     item.isReadAtStart = at.flag("readAtStart", false);
     item.keep = at.texts("keep");
+    item.tuning = at.texts("tuning");
     item.effects = at.texts("effects");
     item.routine = at.texts("routine");
     item.minor = at.texts("minor");
     for (const Cursor &reader : at.records("readBy")) {
         item.readBy.insert(reader.name(), at.child("readBy").texts(qUtf8Printable(reader.name())));
         notes.references.append({Reference::Kind::Component, reader.name(), reader.place()});
+    }
+}
+
+void readDefaults(const Cursor &at, StateItem &item, PackLintInfo &notes)
+{
+    for (const auto &[key, rows] : {std::pair("defaults", &item.defaults), std::pair("usual", &item.usual)}) {
+        for (const Cursor &file : at.records(key)) {
+            const QStringList settings = at.child(key).texts(qUtf8Printable(file.name()));
+            if (!std::ranges::all_of(settings, [](const QString &each) { return each.contains(u'='); })) {
+                file.error(QStringLiteral("must be a list of NAME=VALUE"));
+            }
+            rows->insert(file.name(), settings);
+        }
+    }
+    item.hasTimes = at.flag("times", false);
+    if (item.unusualIn = at.text("unusualIn"); !item.unusualIn.isEmpty()) {
+        notes.references.append({Reference::Kind::Probe, item.unusualIn, at.child("unusualIn").place()});
     }
 }
 
@@ -90,6 +108,7 @@ StateItem readStateItem(const Cursor &at, PackLintInfo &notes)
     item.isClusterWide = at.flag("clusterWide", at.has("object"));
     readLineForm(at, item);
     readRelevance(at, item, notes);
+    readDefaults(at, item, notes);
     return item;
 }
 
@@ -101,11 +120,12 @@ void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> 
     for (const Cursor &at : pack.records("state")) {
         if (!at.name().contains(form) || findBy(items, at.name(), &StateItem::id)) {
             at.error(QStringLiteral("needs an ID of lowercase words that no other state item has"));
-        } else if (at.object({"kind",           "name",        "fact",          "subjects", "probe",
-                              "section",        "pattern",     "unless",        "perRole",  "perNode",
-                              "upgradeChanges", "clusterWide", "emptyIfAbsent", "heading",  "atBoot",
-                              "object",         "fields",      "copies",        "readBy",   "readAtStart",
-                              "keep",           "effects",     "routine",       "minor",    "earlierOf"})
+        } else if (at.object({"kind",           "name",        "fact",          "subjects",  "probe",
+                              "section",        "pattern",     "unless",        "perRole",   "perNode",
+                              "upgradeChanges", "clusterWide", "emptyIfAbsent", "heading",   "atBoot",
+                              "object",         "fields",      "copies",        "readBy",    "readAtStart",
+                              "keep",           "effects",     "routine",       "minor",     "earlierOf",
+                              "times",          "defaults",    "usual",         "unusualIn", "tuning"})
                    && at.require("kind")) {
             items.append(readStateItem(at, notes));
         }

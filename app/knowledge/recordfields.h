@@ -106,11 +106,10 @@ inline constexpr auto kFields<ErrorPatternProof> = recordfields::all(&ErrorPatte
 template <>
 inline constexpr auto kFields<ErrorPattern> = recordfields::all(
     &ErrorPattern::id, &ErrorPattern::order, &ErrorPattern::line, &ErrorPattern::kind, &ErrorPattern::unless,
-    &ErrorPattern::usual, &ErrorPattern::keep, &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof,
-    &ErrorPattern::title, &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources,
-    &ErrorPattern::quotes, &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component,
-    &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects,
-    &ErrorPattern::fact, &ErrorPattern::problem);
+    &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof, &ErrorPattern::title, &ErrorPattern::why,
+    &ErrorPattern::steps, &ErrorPattern::sources, &ErrorPattern::quotes, &ErrorPattern::checks,
+    &ErrorPattern::error, &ErrorPattern::component, &ErrorPattern::scope, &ErrorPattern::suspected,
+    &ErrorPattern::afterSeconds, &ErrorPattern::objects, &ErrorPattern::fact, &ErrorPattern::problem);
 
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,
@@ -125,9 +124,10 @@ inline constexpr auto kFields<CauseRule> = recordfields::all(
     &CauseRule::recoveries, &CauseRule::sources, &CauseRule::objects);
 
 template <>
-inline constexpr auto kFields<SettingTable> = recordfields::all(
-    &SettingTable::title, &SettingTable::protectedNames, &SettingTable::in, &SettingTable::known,
-    &SettingTable::obsolete, &SettingTable::renamed, &SettingTable::tuning);
+inline constexpr auto
+    kFields<SettingTable> = recordfields::all(&SettingTable::title, &SettingTable::protectedNames,
+                                              &SettingTable::in, &SettingTable::known,
+                                              &SettingTable::obsolete, &SettingTable::renamed);
 
 template <>
 inline constexpr auto kFields<FixRule> = recordfields::all(&FixRule::fix, &FixRule::causes,
@@ -169,6 +169,7 @@ inline constexpr auto kFields<StateItem> = recordfields::all(
     &StateItem::perNode, &StateItem::upgradeChanges, &StateItem::isClusterWide, &StateItem::isEmptyIfAbsent,
     &StateItem::heading, &StateItem::atBoot, &StateItem::object, &StateItem::fields, &StateItem::copies,
     &StateItem::earlierOf, &StateItem::readBy, &StateItem::isReadAtStart, &StateItem::keep,
-    &StateItem::effects, &StateItem::routine, &StateItem::minor);
+    &StateItem::effects, &StateItem::routine, &StateItem::minor, &StateItem::hasTimes, &StateItem::defaults,
+    &StateItem::usual, &StateItem::unusualIn, &StateItem::tuning);
 
 } // namespace gordian

@@ -173,7 +173,6 @@ struct ErrorPattern {
         Symptom, ///< another component did not respond
         Malfunction, ///< the process cannot perform its main function; the reason is in the same line
         Stuck, ///< a line of API state that starts with the time an object began waiting
-        Difference, ///< a setting that the installer or the package does not write
         Dependency, ///< current state that is a fault if a symptom matches `error`
         Endpoint, ///< a route or firewall rule that can block a connection
         Failure, ///< a fixed form of failure in pasted text
@@ -186,8 +185,6 @@ struct ErrorPattern {
     QString line; ///< RE2; its groups fill the texts, "object" is the subject of the error
     Kind kind = Kind::Reason;
     QString unless; ///< RE2: lines to exclude
-    QStringList usual; ///< the rows of `unless` if it is a table; they contain path names
-    QString keep; ///< RE2 over "FILE SETTING": no fix reverts such a difference
     QStringList in; ///< probes (globs) besides the component logs
     bool ends = false; ///< the line alone shows the process exited
     ErrorPatternProof proof;
@@ -200,7 +197,7 @@ struct ErrorPattern {
     QString error; ///< of a Dependency: RE2 with the groups of `line`
     QString component; ///< of a Failure or a Dependency
     Scope scope = Scope::Node; ///< of a Dependency: Cluster for API objects
-    bool suspected = false; ///< a Dependency confirms nothing; a Difference counts only if an error names it
+    bool suspected = false; ///< of a Dependency: it confirms nothing
     int afterSeconds = 0; ///< of Stuck: a shorter wait is normal
     QVector<ObjectRule> objects;
     QString fact; ///< of a Dependency or Stuck: replaces `in`; its subject is the object, and its value the

@@ -36,11 +36,18 @@ struct StateItem {
     QStringList fields; ///< of those objects; for a setting, the one field that holds a file
     QMap<QString, QString> copies; ///< its files are earlier versions: RE2 for their path -> the original's
     QStringList earlierOf; ///< the items whose earlier values its lines or objects have
+    bool hasTimes = false; ///< its fact says when files were modified, which is a reference and not state
+
+    // By a glob of the file: "NAME=VALUE", with named paths. See state/defaults.h.
+    QMap<QString, QStringList> defaults; ///< what the installer always writes; the value may be a glob
+    QMap<QString, QStringList> usual; ///< globs of what else it may write
+    QString unusualIn; ///< a probe that prints the lines of a file that its reader does not have by default
 
     // The globs of these are matched by describesChange() in state/diff.h.
     QMap<QString, QStringList> readBy; ///< by component
     bool isReadAtStart = false; ///< a change takes effect when its reader starts
     QStringList keep; ///< never reverted
+    QStringList tuning; ///< may be removed without a copy that shows how the file was before
     QStringList effects; ///< brought about by failures
     QStringList routine;
     QStringList minor; ///< logging, profiling and throughput: a cause only if an error names it

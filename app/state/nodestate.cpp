@@ -396,6 +396,15 @@ void StateReader::read(const StateItem &item, const NodeRecord &record, const Ar
     }
     if (!item.copies.isEmpty()) {
         moveToCopies();
+    } else if (item.hasTimes) {
+        into.modified = into.snapshot.groups.take(item.id);
+    }
+}
+
+void addUnusualLines(const Artifact *artifact, NodeState &into)
+{
+    for (const Part &file : artifact &&isReliable(*artifact) ? filesOf(*artifact) : QVector<Part>()) {
+        into.unusualLines.insert(file.name, QString::fromUtf8(file.text).split(u'\n'));
     }
 }
 
@@ -451,10 +460,12 @@ ClusterState readClusterState(const Case &source, const QVector<Fact> &facts, co
         NodeState &own = state.nodes.emplace_back();
         own.snapshot = identityOf(record);
         own.role = node.role;
+        own.distribution = state.objects.distribution = &knowledge.distribution(record.distribution);
         for (const StateItem *item : std::as_const(items)) {
             if (readForCluster.contains(item)) {
                 continue;
             }
+            addUnusualLines(outputs.value({node.id, item->unusualIn}), own);
             const qsizetype copies = state.objects.copies.size();
             reader.read(*item, record, outputs.value({node.id, item->probe}), factsByNode.value(node.id),
                         item->isClusterWide ? state.objects : own);

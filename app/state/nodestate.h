@@ -8,6 +8,7 @@
 
 #include "core/case.h"
 #include "core/diagnosis.h"
+#include "core/distribution.h"
 
 namespace gordian {
 
@@ -35,6 +36,9 @@ struct NodeState {
     QHash<QString, GroupSource> sources; ///< by the keys of NodeSnapshot::groups
     QVector<EarlierState> copies;
     ObjectGroups atBoot; ///< what the next boot loads, where the packs know it
+    const Distribution *distribution = nullptr; ///< in the KnowledgeBase
+    ObjectGroup modified; ///< the files that were modified lately, with their times on the node's clock
+    QHash<QString, QStringList> unusualLines; ///< by file; see StateItem::unusualIn
 };
 
 struct ClusterState {

@@ -5,7 +5,9 @@
 
 #include "core/lists.h"
 #include "core/text/glob.h"
+#include "core/text/linetime.h"
 #include "knowledge/knowledgebase.h"
+#include "state/defaults.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -60,11 +62,14 @@ private:
         return *findBy(m_knowledge.state(), id, &StateItem::id);
     }
     AssessedChange &add(const NodeState &node, const QString &key, const ObjectChange &change,
-                        const ObjectGroups &reference);
+                        const ObjectGroups &reference, const QString &version = {});
     void addSinceBaseline(const NodeState &node, const ObjectGroups &earlier);
     void addFromPeers(const NodeState &node);
     void addFromCopies(const NodeState &node);
+    void addFromDefaults(const NodeState &node, const ObjectGroup &modified);
+    void addTimestamps(const NodeState &node);
     void addAtBoot(const NodeState &node);
+    bool isCompared(const NodeState &node) const;
 
     const ClusterState &m_state;
     const Baseline &m_baseline;
@@ -74,8 +79,9 @@ private:
     AssessedChange m_overflow;
 };
 
+/// `version` tells apart changes that have the same values.
 AssessedChange &Comparer::add(const NodeState &node, const QString &key, const ObjectChange &change,
-                              const ObjectGroups &reference)
+                              const ObjectGroups &reference, const QString &version)
 {
     if (m_found.all.size() >= kMaxChanges) {
         ++m_found.omitted;
@@ -85,7 +91,7 @@ AssessedChange &Comparer::add(const NodeState &node, const QString &key, const O
     static_cast<ObjectChange &>(added) = change;
     added.node = node.snapshot.id;
     added.nodes = added.node.isEmpty() ? QStringList() : QStringList{node.snapshot.name};
-    added.id = idOf(node.snapshot.name, change);
+    added.id = idOf(node.snapshot.name + version, change);
     const GroupSource source = node.sources.value(key);
     added.source = source.of(change.object.name);
     if (added.source.isNull() && !change.object.in.isEmpty()) {
@@ -182,10 +188,68 @@ void Comparer::addFromCopies(const NodeState &node)
         const ObjectChange broken{
             {ObjectKind::File, group.in, {}}, group.in, kPresent, kInvalid, {}, group.item};
         for (const ObjectChange &change : isInvalid ? QVector{broken} : changesOfGroup(copy, group)) {
+            if (change.before == u"\"\"") {
+                continue; // the copy for all nodes leaves it to each of them
+            }
             AssessedChange &added = add(node, isInvalid ? group.item : key, change, {{key, copy}});
             added.reference = isRevision ? ChangeReference::Revision : ChangeReference::Copy;
             added.modified = earlier.changedAt.value(change.object.name);
             added.referenceName = copy.in;
+        }
+    }
+}
+
+bool Comparer::isCompared(const NodeState &node) const
+{
+    return m_found.baselineTime.isValid() && !m_found.notCompared.contains(node.snapshot.name);
+}
+
+/// Most clusters differ from the defaults, so only a file that was modified lately is compared with them.
+void Comparer::addFromDefaults(const NodeState &node, const ObjectGroup &modified)
+{
+    for (const auto &[key, group] : node.snapshot.groups.asKeyValueRange()) {
+        const auto defaults = modified.values.contains(group.in) && !isCompared(node)
+            ? defaultsOf(group, itemOf(group.item), node)
+            : std::nullopt;
+        for (const ObjectChange &change :
+             defaults ? changesOfGroup(*defaults, group) : QVector<ObjectChange>()) {
+            const auto hasHadIt = [&, &place = key](const NodeState &peer) {
+                return !peer.modified.values.contains(change.object.in)
+                    && peer.snapshot.groups.value(place).value(change.object.name) == change.after;
+            };
+            const auto isListed = [&](const AssessedChange &each) {
+                return each.node == node.snapshot.id && each.object == change.object;
+            };
+            if (std::ranges::none_of(m_state.nodes, hasHadIt)
+                && std::ranges::none_of(m_found.all, isListed)) {
+                // The setting says more than that a peer lacks the file.
+                m_found.all.removeIf([&](const AssessedChange &each) {
+                    return each.node == node.snapshot.id && each.object.name == change.object.in;
+                });
+                add(node, key, change, {{key, *defaults}}).reference = ChangeReference::Defaults;
+            }
+        }
+    }
+}
+
+/// Of the files whose content no reference has anything to say about.
+void Comparer::addTimestamps(const NodeState &node)
+{
+    const ObjectGroup &modified = node.modified;
+    for (const auto &[file, time] : modified.values.asKeyValueRange()) {
+        const auto isFile = [&, &path = file](const ObjectGroup &each) { return each.in == path; };
+        const auto isListed = [&, &path = file](const AssessedChange &each) {
+            return each.file() == path && (each.node.isEmpty() || each.node == node.snapshot.id)
+                && each.reference != ChangeReference::NextBoot;
+        };
+        const bool isKnown = isCompared(node)
+            && (parseTimestamp(time).value_or(0) < m_found.baselineTime.toMSecsSinceEpoch()
+                || std::ranges::any_of(node.snapshot.groups, isFile));
+        if (!isKnown && std::ranges::none_of(m_state.objects.snapshot.groups, isFile)
+            && std::ranges::none_of(m_found.all, isListed)) {
+            const ObjectChange change{
+                {ObjectKind::File, file, {}}, file, kPresent, kModified, {}, modified.item};
+            add(node, modified.item, change, {}, time).reference = ChangeReference::Timestamp;
         }
     }
 }
@@ -225,11 +289,18 @@ ChangeAssessment Comparer::run()
         m_found.baselineTime = m_baseline.snapshot.time;
         m_found.isLastHealthy = m_baseline.isLastHealthy;
     }
+    addFromCopies(m_state.objects);
+    ObjectGroup modifiedAnywhere;
+    for (const NodeState *node : std::as_const(nodes)) {
+        modifiedAnywhere.values.insert(node->modified.values);
+    }
+    addFromDefaults(m_state.objects, modifiedAnywhere);
     for (const NodeState *node : nodes.mid(0, kMaxNodesWithPeers)) {
         addFromPeers(*node);
         addFromCopies(*node);
+        addFromDefaults(*node, node->modified);
+        addTimestamps(*node);
     }
-    addFromCopies(m_state.objects);
     std::ranges::for_each(nodes, [this](const NodeState *node) { addAtBoot(*node); });
     return m_found;
 }

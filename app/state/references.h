@@ -4,8 +4,8 @@
 #pragma once
 
 // Lists how the state of a cluster differs from each reference: its baseline, healthy peers, copies of its
-// files and the next boot. It does not know what fails (diagnose/hypotheses/changecauses.h does). Pure; any
-// thread.
+// files, the defaults and the next boot. It does not know what fails (diagnose/hypotheses/changecauses.h
+// does). Pure; any thread.
 
 #include "state/diff.h"
 

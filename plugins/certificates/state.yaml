@@ -12,11 +12,13 @@ state:
   kubeconfig-servers:
     kind: file
     probe: certificates.kubeconfigs
-    unless: '(?m)^(?:\S| {1,3}\S| {4}[^s]| {4}s[^e]).*'
+    unless: '(?m)^ *(?:- )?(?:certificate-\S+|client-\S+|user|name|current-context):.*'
     perRole: true
     perNode: ['*']
     readBy:
-      kubelet: ['*/kubelet.conf server:']
-      controller-manager: ['*/controller-manager.conf server:']
-      scheduler: ['*/scheduler.conf server:']
-    keep: ['added *', 'removed *']
+      kubelet: ['*/kubelet.conf *']
+      controller-manager: ['*/controller-manager.conf *']
+      scheduler: ['*/scheduler.conf *']
+    keep: ['added *', 'removed *', '* tls-server-name:', '* proxy-url:', '* command:', '* as:']
+    usual:
+      '*': ['server:=https://*:6443']

@@ -60,3 +60,40 @@ errors:
     title: '{object} ({node}) is missing, but {related} has {expected}'
     why: *differs
     steps: *steps
+
+  change-extra-object:
+    kind: change
+    title: '{object} ({node}) exists, but {related} does not have it'
+    why: *differs
+    steps: *steps
+
+  change-lacking-object:
+    kind: change
+    title: '{object} ({node}) is missing, but {related} has it'
+    why: *differs
+    steps: *steps
+
+  change-differs-default:
+    kind: change
+    title: '{object} ({node}) is {actual} in a recently modified file, but the default is {expected}'
+    why: &unusual 'It affects {component}, which fails or is needed by what fails. The earlier content of the file is not known, so check whether the setting is new.'
+    steps: *steps
+
+  change-extra-default:
+    kind: change
+    title: '{object} ({node}) is {actual} in a recently modified file, which is not the default'
+    why: *unusual
+    steps: *steps
+
+  change-lacking-default:
+    kind: change
+    title: '{object} ({node}) is missing from a recently modified file, but the default is {expected}'
+    why: *unusual
+    steps: *steps
+
+  change-of-time:
+    kind: change
+    title: '{object} ({node}) was modified just before {component} failed'
+    why: 'It is the last file that changed on the node, and the error points to it. Its earlier content, permissions and owner are not known.'
+    steps:
+      - text: Compare the file with a backup or with the same file on another node, and roll back the change.

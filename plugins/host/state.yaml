@@ -95,6 +95,7 @@ state:
     readBy: {host: ['*']}
     # A device may get another name at each boot.
     routine: ['changed *=/dev/* rw']
+  modified-files: {kind: file, fact: host.file.changed, subjects: ['*'], times: true}
   # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/#recovering-from-a-failure-state
   file-copies:
     kind: file

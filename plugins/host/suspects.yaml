@@ -1,35 +1,5 @@
 # Suspects when no error gives a cause: app/diagnose/hypotheses/tracing.cpp decides which of these lines relate to a failure.
 errors:
-  changed-before:
-    order: 85
-    kind: difference
-    in: [host.changes, kube-proxy.config]
-    line: '^(?P<object>\d\S+Z changed /.+)'
-    title: 'A file that {component} reads was changed just before the failure'
-    why: >-
-      No error message explains the failure. The last thing that changed before the failure was this file's contents,
-      permissions or owner.
-    steps:
-      - text: Compare the file with a backup or with the same file on another node, and roll back the change.
-    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
-
-  # Most nodes have tuned sysctls, and there are no defaults to compare with. So a setting is a suspect only if it can stop
-  # traffic: it selects or filters packets, or it is a limit far below the kernel's own.
-  sysctl-differs:
-    order: 80
-    kind: difference
-    in: [network.paths]
-    line: '^(?P<object>net[./]\S*(?:forward|bridge-nf-|rp_filter|_port|_ttl|hop_limit|arp|disable_|echo_ignore|route_localnet|accept_|src_valid|pmtu|tcp_(?:ecn|loose|abort))\S* *=.*|net[./]\S*(?:somaxconn|backlog|retries\d?|timeout\w*|thresh\d) *= *\d{1,2}\s*$|net[./]\S*(?:mem(?:_max|_default)?|conntrack_max) *= *\d{1,4}(?:\s+\d{1,4})*\s*$)'
-    unless:
-      - '.*(?:bridge-nf-call-\w+|ip_forward|forwarding) *= *1\s*$'
-      - '.*(?:accept_(?:redirects|source_route) *= *0|(?:retries\d?|timeout\w*) *= *(?:[3-9]|\d\d)|echo_ignore_broadcasts *= *1)\s*$'
-    title: A network sysctl was changed on {node} before the failure
-    why: >-
-      The sysctl file changed in the last 24 hours. The setting affects every connection on the node and is not required by Kubernetes.
-    steps:
-      - text: Remove the setting from its sysctl file, and restore the previous value with sysctl -w.
-    sources: ['https://docs.kernel.org/networking/ip-sysctl.html']
-
   rule-in-the-way:
     order: 80
     kind: endpoint

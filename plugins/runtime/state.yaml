@@ -11,4 +11,46 @@ state:
     readBy: {runtime: ['*containerd*', '/etc/crio/*'], cni: ['*.cni.*']}
     minor: ['* debug.*', '*_log_line_size', '*.max_concurrent_*', '*.log_level']
     keep: ['* root', '* state']
-  runtime-unit: {kind: file, probe: runtime.unit-files, readAtStart: true, readBy: {runtime: ['*']}, keep: ['*--root*', '*--state*']}
+    unusualIn: runtime.differences
+    usual:
+      '*.toml':
+        - 'version=?'
+        - '*.SystemdCgroup=true'
+        - '*.restrict_oom_score_adj=true'
+        - '*.sandbox*=*k8s*/pause:3.*'
+        - '*.config_path=/etc/containerd/certs.d'
+        - '*.conf_dir=/etc/cni/net.d'
+        - '*.bin_dir*=*/opt/cni/bin*'
+        - '*.bin_dir*=*/usr/lib/cni*'
+  runtime-unit:
+    kind: file
+    probe: runtime.unit-files
+    readAtStart: true
+    readBy: {runtime: ['*']}
+    keep: ['*--root*', '*--state*']
+    tuning: ['/etc/systemd/system/*.d/* Service.*']
+    usual:
+      '*':
+        - 'Unit.Description=*'
+        - 'Unit.Documentation=*'
+        - 'Unit.Wants=*'
+        - 'Unit.After=*'
+        - 'Unit.Before=*'
+        - 'Install.*=*'
+        - '*.StartLimit*=*'
+        - 'Service.ExecReload=*'
+        - 'Service.RestartSec=*'
+        - 'Service.OOMScoreAdjust=*'
+        - 'Service.*Accounting=*'
+        - 'Service.Restart=always'
+        - 'Service.Restart=on-*'
+        - 'Service.Exec*=-/*'
+        - 'Service.EnvironmentFile=-/*'
+        - 'Service.*=infinity'
+        - 'Service.*=1048576'
+        - 'Service.Type=notify'
+        - 'Service.Delegate=yes'
+        - 'Service.KillMode=process'
+        - 'Service.ExecStart=*bin/containerd'
+        - 'Service.ExecStart=*bin/crio*'
+        - 'Service.Environment=GOTRACEBACK=*'

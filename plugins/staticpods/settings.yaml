@@ -46,15 +46,6 @@ settings:
       cluster.?(dns|domain|cidr) service.cluster.ip.range staticPodPath pod-manifest-path ^--config(-file|-dir)?$
       ^EnvironmentFile$ ^--cloud- provider.?id fail.?swap.?on manager.?policy
 
-  # A fix that rolls back a recent change may remove these, and no others.
-  tuning:
-    tuning: >-
-      max-requests-inflight max-mutating-requests-inflight request-timeout min-request-timeout watch-cache*
-      goaway-chance kube-api-qps kube-api-burst concurrent-*-syncs leader-elect-lease-duration
-      leader-elect-renew-deadline leader-elect-retry-period node-monitor-* heartbeat-interval election-timeout
-      max-request-bytes max-txn-ops scheduler-name address maxPods podsPerCore maxOpenFiles kubeAPIQPS kubeAPIBurst
-      kubeReserved systemReserved evictionHard evictionSoft runtimeRequestTimeout
-
   feature-gates:
     in: [kubelet.journal*, apiserver.log*, controller-manager.log, scheduler.log]
     obsolete: >-

@@ -3069,8 +3069,12 @@
         <translation>Изменений после выбранной проверки: %1</translation>
     </message>
     <message>
-        <source>Nodes are compared with healthy nodes of the same role, and files with the copies that the cluster has kept.</source>
-        <translation>Узлы сравниваются с исправными узлами той же роли, а файлы — с копиями, которые сохранил кластер.</translation>
+        <source>Nodes are compared with healthy nodes of the same role, and files with the copies that the cluster has kept, or with the defaults.</source>
+        <translation>Узлы сравниваются с исправными узлами той же роли, а файлы — с копиями, которые сохранил кластер, или со значениями по умолчанию.</translation>
+    </message>
+    <message>
+        <source>The defaults of the installer</source>
+        <translation>Значения установщика по умолчанию</translation>
     </message>
     <message>
         <source>Saved sysctls, and files edited since the baseline that their reader has not loaded. The reboot preflight check tests more.</source>

@@ -32,4 +32,5 @@ gordian_add_test(knowledge tst_recoveries LINK gordian_test_fixtures gordian_dia
 gordian_add_test(knowledge tst_quotations LINK gordian_test_fixtures gordian_assistant gordian_cli gordian_plugins
     COST 900)
 gordian_add_test(knowledge tst_changecauses LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)
+gordian_add_test(knowledge tst_defaults LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_workbench LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)

@@ -49,11 +49,8 @@ private slots:
     void fromPastedText();
     void aQuotedErrorIsOnlyASymptom();
     void aHealthyNodeHasNone();
-    void ignoresHarmlessDifference();
     void theSentenceNamesWhatDiffersAndNothingElse();
     void nearbyChangeDoesNotConfirmCause();
-    void revertsOnlyConfirmedSafeChanges_data();
-    void revertsOnlyConfirmedSafeChanges();
     void suggestsBestProbeWithoutOutput();
     void everyProbeCanBeRunManually();
 
@@ -166,18 +163,6 @@ void TestDerived::aHealthyNodeHasNone()
     }
 }
 
-void TestDerived::ignoresHarmlessDifference()
-{
-    auto fixture =
-        readCaseFixture(kDirectory + QStringLiteral("derived/controller-manager.manager-differs.case"));
-    QVERIFY(fixture.has_value());
-    fixture->artifacts.removeIf(
-        [](const Artifact &each) { return each.probe == QLatin1String("workloads.objects"); });
-    for (const CauseVerdict &cause : m_diagnostician->diagnose(*fixture).causes) {
-        QVERIFY2(!cause.id.startsWith(QLatin1String("derived.")), qPrintable(cause.id));
-    }
-}
-
 void TestDerived::theSentenceNamesWhatDiffersAndNothingElse()
 {
     const auto sentenceOf = [&](const char *name) {
@@ -187,56 +172,21 @@ void TestDerived::theSentenceNamesWhatDiffersAndNothingElse()
     const QString rule = sentenceOf("firewall.rule-in-the-way");
     QVERIFY2(rule.contains(QLatin1String(":8443")) && !rule.contains(QLatin1String("8080")),
              qPrintable(rule));
-    const QString flag = sentenceOf("controller-manager.manager-differs");
-    QVERIFY2(flag.contains(QLatin1String("-job")) && !flag.contains(QLatin1String("leader-elect")),
-             qPrintable(flag));
     QVERIFY(sentenceOf("kubelet.no-room").contains(QLatin1String("TasksMax=6")));
 }
 
 void TestDerived::nearbyChangeDoesNotConfirmCause()
 {
-    const CauseVerdict first =
-        diagnose(kDirectory + QStringLiteral("derived/kubelet.no-room-2.case")).causes.value(0);
+    const Diagnosis diagnosis = diagnose(kDirectory + QStringLiteral("derived/kubelet.no-room-2.case"));
+    const CauseVerdict first = diagnosis.causes.value(0);
     const auto namesIt = [](const Evidence &each) {
         return each.lines.join(u'\n').contains(QLatin1String("PrivateTmp"));
     };
     QVERIFY(std::ranges::none_of(first.proof, namesIt));
-    QVERIFY(std::ranges::any_of(first.supports, namesIt));
+    const AssessedChange change = diagnosis.stateChanges.all.value(0);
+    QCOMPARE(change.object.name, QStringLiteral("Service.PrivateTmp"));
+    QCOMPARE(change.relevance, Relevance::Related);
     QVERIFY(first.fixes.isEmpty());
-}
-
-void TestDerived::revertsOnlyConfirmedSafeChanges_data()
-{
-    QTest::addColumn<QByteArray>("flags");
-    QTest::addColumn<QString>("offer");
-    QTest::newRow("added") << QByteArray("--max-requests-inflight=1")
-                           << "Remove --max-requests-inflight from";
-    QTest::newRow("changed") << QByteArray("--authorization-mode=RBAC")
-                             << "to the kubeadm default, Node,RBAC";
-    QTest::newRow("hardening") << QByteArray("--tls-min-version=VersionTLS13") << "";
-    QTest::newRow("an audit policy") << QByteArray("--audit-policy-file=/etc/a") << "";
-    QTest::newRow("a typo") << QByteArray("--athorization-mode=RBAC") << "";
-    QTest::newRow("one of two") << QByteArray("--max-requests-inflight=1\n    - --watch-cache=false") << "";
-    QTest::newRow("encryption configuration") << QByteArray("--encryption-provider-config=/etc/k") << "";
-    QTest::newRow("Service CIDR") << QByteArray("--service-cluster-ip-range=10.0.0.0/24") << "";
-    QTest::newRow("no single default") << QByteArray("--requestheader-group-headers=G") << "";
-}
-
-void TestDerived::revertsOnlyConfirmedSafeChanges()
-{
-    QFETCH(const QByteArray, flags);
-    QFETCH(const QString, offer);
-    auto fixture = readCaseFixture(kDirectory + QStringLiteral("derived/apiserver.apiserver-differs.case"));
-    QVERIFY(fixture.has_value());
-    Artifact &manifest =
-        *std::ranges::find(fixture->artifacts, QLatin1String("apiserver.manifest"), &Artifact::probe);
-    const qsizetype before = manifest.output.size();
-    manifest.output.replace("--max-mutating-requests-inflight=1", flags);
-    manifest.sections.last().length += manifest.output.size() - before;
-    const CauseVerdict first = m_diagnostician->diagnose(*fixture).causes.value(0);
-    QCOMPARE(first.id, QStringLiteral("derived.apiserver.apiserver-differs"));
-    QCOMPARE(first.fixes.size(), offer.isEmpty() ? 0 : 1);
-    QVERIFY(first.fixes.value(0).title.in(QStringLiteral("en")).contains(offer));
 }
 
 void TestDerived::suggestsBestProbeWithoutOutput()

@@ -104,7 +104,6 @@ struct SettingTable {
     QStringList known;
     QStringList obsolete; ///< safe to remove once the binary rejects them
     QMap<QString, QString> renamed; ///< old name -> current name
-    QStringList tuning; ///< globs; safe to reset to their defaults
 
     friend bool operator==(const SettingTable &, const SettingTable &) = default;
 };

@@ -15,23 +15,6 @@ Confidence grade(const Candidate &candidate)
     return candidate.isObserved() && candidate.isLinked ? Confidence::Confirmed : Confidence::Likely;
 }
 
-TracedSetting settingToName(const Candidate &candidate)
-{
-    if (!candidate.rule || !candidate.isObserved() || !candidate.change || !candidate.change->isNarrow()) {
-        const bool isChange = candidate.change && candidate.setting == settingsOf(*candidate.change);
-        return {candidate.setting, candidate.settingEvidence,
-                isChange ? std::optional(faultOf(*candidate.change)) : std::nullopt};
-    }
-    ConfigChange related = *candidate.change;
-    related.differences = differencesBehind(related, candidate.verdict.proof);
-    QVector<Evidence> evidence = candidate.settingEvidence;
-    evidence.removeIf([&](const Evidence &piece) {
-        const auto isCited = [&](const ErrorMatch &each) { return each.line.source == piece.source; };
-        return piece.source != related.change->source && std::ranges::none_of(related.differences, isCited);
-    });
-    return {settingsOf(related), evidence, faultOf(related)};
-}
-
 bool hasNewerReason(const Symptom &symptom, const Candidate &candidate)
 {
     constexpr qint64 kLaterMs = 60'000;

@@ -26,16 +26,6 @@ struct Candidate : Hypothesis {
 
 Confidence grade(const Candidate &candidate);
 
-struct TracedSetting {
-    QString text; ///< empty: none
-    QVector<Evidence> evidence;
-    std::optional<Fault> fault = {}; ///< the same as an object, if it is part of a changed file
-};
-
-/// What tracing adds to its object. A changed file may have other unusual lines, which a proven cause must
-/// not blame.
-TracedSetting settingToName(const Candidate &candidate);
-
 /// The component exits for its own reason, long after the last log line that supports the hypothesis.
 bool hasNewerReason(const Symptom &symptom, const Candidate &candidate);
 

@@ -17,21 +17,6 @@ namespace gordian {
 
 namespace {
 
-/// A changed setting is a better object than the program that fails with it.
-void addTracedSetting(CauseVerdict &verdict, const TracedSetting &traced, bool isKnownCause)
-{
-    Fault &fault = verdict.fault;
-    const QString setting = shortenMessage(traced.text);
-    if (traced.fault
-        && (fault.object.name.isEmpty() || (!isKnownCause && fault.object.kind == ObjectKind::Program))) {
-        fault.object = traced.fault->object;
-        fault.actual = traced.fault->actual;
-    } else if (!verdict.sentence.in({}).contains(setting) && !fault.mentions(setting)
-               && !(traced.fault && traced.fault->object == fault.object && !fault.actual.isEmpty())) {
-        fault.related = setting;
-    }
-}
-
 /// Two causes that point to the same object on one node are one fault. An API object is on every node,
 /// also one that the first cause was only traced to.
 bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
@@ -316,7 +301,6 @@ void Grader::select(Candidate candidate)
         if (isAffected && each.setting.isEmpty() && isSameFault) {
             each.setting = candidate.setting;
             each.settingEvidence = candidate.settingEvidence;
-            each.change = candidate.change;
         }
     }
 }
@@ -372,13 +356,15 @@ CauseVerdict Grader::verdictOf(const Candidate &candidate) const
             [&](const Evidence &each) { return overlap(candidate.objectEvidence, {each}); });
         verdict.proof = candidate.objectEvidence + verdict.proof;
     }
-    const TracedSetting traced = settingToName(candidate);
-    for (const Evidence &each : traced.evidence) {
+    for (const Evidence &each : candidate.settingEvidence) {
         if (!overlap(verdict.proof + verdict.supports, {each})) {
             (candidate.rule ? verdict.supports : verdict.proof).append(each);
         }
     }
-    addTracedSetting(verdict, traced, candidate.rule != nullptr);
+    if (const QString setting = shortenMessage(candidate.setting);
+        !verdict.sentence.in({}).contains(setting) && !verdict.fault.mentions(setting)) {
+        verdict.fault.related = setting;
+    }
     if (!candidate.objectComponent.isEmpty()) {
         verdict.component = candidate.objectComponent;
         if (!verdict.chain.isEmpty()) {

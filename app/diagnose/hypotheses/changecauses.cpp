@@ -20,7 +20,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype kMaxListed = 2000;
-constexpr qsizetype kFewDifferences = 4;
 
 using Changed = QVector<AssessedChange *>;
 
@@ -80,17 +79,17 @@ Changed likelyAmong(const Suspect &suspect)
 QString wordsOf(const CauseVerdict &cause, const Suspect &suspect, const FactStore &facts)
 {
     QStringList words{cause.fault.object.name, cause.fault.actual, cause.fault.error};
+    words += cause.fault.object.in.startsWith(u'/') ? QStringList() : QStringList{cause.fault.object.in};
     // A tenant must not be able to direct a revert on a node.
     const bool isTrusted = suspect.first().node.isEmpty()
         || std::ranges::none_of(cause.proof,
                                 [&](const Evidence &each) { return facts.isTenantText(each.source); });
-    // Without a baseline, these may only list how a recently modified file differs from the defaults.
-    if (suspect.isSinceWorking()) {
-        QMap<QString, QString> values = cause.sentence.values;
-        values.remove(u"node"_s); // where it is, and not what
-        words << cause.fault.related
-              << (isTrusted && facts.knowledge().cause(cause.id) ? values.values() : QStringList());
-    }
+    QMap<QString, QString> values = cause.sentence.values;
+    values.remove(u"node"_s); // where it is, and not what
+    words << cause.fault.related
+          << (isTrusted && facts.knowledge().cause(cause.id)
+                  ? values.values() << cause.sentence.byLanguage.value(u"en"_s)
+                  : QStringList());
     return words.join(u' ');
 }
 
@@ -104,24 +103,46 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     const Fault &fault = cause.fault;
     // A change that the error names says more than a guess from the same error, and takes its place.
     const bool isGuess = !facts.knowledge().cause(cause.id) && cause.confidence != Confidence::Confirmed
-        && suspect.isSinceWorking();
+        && suspect.isEdit() && first.reference != ChangeReference::Timestamp;
     const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
     const QString words = wordsOf(cause, suspect, facts);
+    // An ordinary word will do for an edit that is suspected anyway.
+    const bool isSuspicious = suspect.isSinceWorking() && !suspect.seemsHarmless;
+    const Mention enough = isSuspicious && !suspect.isReplacement() ? Mention::Weak : Mention::Strong;
     Changed found = suspect.changes;
     found.removeIf([&](const AssessedChange *each) {
-        return !pointsTo(cause, *each) && !(isLinked && mentionOf(*each, words) == Mention::Strong);
+        const bool isNamed =
+            mentionOf(*each, words) >= enough || (isSuspicious && namesContentOf(*each, words));
+        return !pointsTo(cause, *each) && !(isLinked && isNamed);
     });
     const bool isItsFile = !first.file().isEmpty()
-        && (fault.object.name == first.file() || (first.node.isEmpty() && fault.object.in == first.file()));
+        && (fault.object.name == first.file()
+            || ((first.node.isEmpty() || (suspect.isRecentEdit && !suspect.seemsHarmless))
+                && fault.object.in == first.file()));
     // A rule has only read the error of a component that went down after an edit of its own configuration.
-    const bool isItsEdit = isLinked && cause.confidence == Confidence::Likely && cause.fixes.isEmpty()
-        && cause.component == suspect.reader && !suspect.seemsHarmless && suspect.isReaderDown();
-    if (suspect.isSinceWorking() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
+    const bool isItsEdit = isLinked && !suspect.seemsHarmless && suspect.isReaderDown()
+        && (cause.confidence == Confidence::Likely
+                ? suspect.isOnlyWhereReaderFails || !suspect.isSinceWorking()
+                : suspect.mention == Mention::Strong || !suspect.isSinceWorking());
+    if (suspect.isEdit() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
         for (AssessedChange *each : likelyAmong(suspect)) {
             found += found.contains(each) ? Changed() : Changed{each};
         }
     }
     return found;
+}
+
+/// "NAME = VALUE; NAME missing [FILE]"
+QString settingsIn(const Changed &changes)
+{
+    const QStringList settings = mapped(changes.mid(0, kFewDifferences), [](const AssessedChange *each) {
+        return each->after.isEmpty() ? QString(each->object.name + u' ' + kMissing)
+            : each->after == kPresent || each->after == kModified
+            ? each->object.name
+            : u"%1 = %2"_s.arg(each->object.name, each->after);
+    });
+    const QString &file = changes.first()->object.in;
+    return settings.join(u"; ") + (file.isEmpty() ? QString() : u" [%1]"_s.arg(file));
 }
 
 /// The ID of the error pattern that has the words.
@@ -130,10 +151,16 @@ QString formOf(const Suspect &suspect, const AssessedChange &change)
     if (change.after == kInvalid) {
         return u"change-broke-syntax"_s;
     }
+    if (change.reference == ChangeReference::Timestamp) {
+        return u"change-of-time"_s;
+    }
     if (!suspect.isSinceWorking()) {
-        return change.before.isEmpty() ? u"change-extra"_s
-            : change.after.isEmpty()   ? u"change-lacking"_s
-                                       : u"change-differs"_s;
+        return (change.before.isEmpty()      ? u"change-extra"_s
+                    : change.after.isEmpty() ? u"change-lacking"_s
+                                             : u"change-differs"_s)
+            + (change.reference == ChangeReference::Defaults  ? u"-default"_s
+                   : change.before + change.after == kPresent ? u"-object"_s
+                                                              : QString());
     }
     if (suspect.isReplacement()) {
         return u"change-replaced"_s;
@@ -185,6 +212,10 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
                      change.referenceName,
                      {},
                      {}};
+    if (Changed others = suspect.changes;
+        others.removeOne(&change) && !others.isEmpty() && suspect.isRecentEdit) {
+        verdict.fault.related = settingsIn(others);
+    }
     const auto fill = [&](LocalizedText text) {
         for (QString &sentence : text.byLanguage) {
             sentence = change.node.isEmpty() ? sentence.remove(u" ({node})"_s) : sentence;
@@ -213,7 +244,7 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
         verdict.changes << each->id;
         if (!each->source.isNull() && verdict.proof.size() < kFewDifferences && !each->after.isEmpty()) {
             verdict.proof << m_eval.textRenderer().evidence(each->source);
-            if (each->node.isEmpty()) {
+            if (!suspect.item->object.isEmpty()) {
                 verdict.proof.last().lines = {each->object.name + u": "_s + each->after};
             }
         }
@@ -229,9 +260,17 @@ void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Cha
     const bool asks = !cause.fixes.isEmpty()
         && std::ranges::any_of(cause.fixes.first().options,
                                [](const FixOption &each) { return each.value.isEmpty(); });
-    const bool comesFirst = suspect.isSinceWorking() && (asks || !isKnown(cause) || suspect.isReplacement());
+    const bool isUnsure = !isKnown(cause) || cause.confidence != Confidence::Confirmed;
+    const bool comesFirst = suspect.isSinceWorking() && (asks || isUnsure || suspect.isReplacement());
     cause.fixes = comesFirst ? revert.fixes + cause.fixes : cause.fixes + revert.fixes;
     cause.changes = revert.changes;
+    // A change since the baseline is shown with its cause in any case.
+    if (!suspect.isSinceWorking() && std::ranges::none_of(changes, [&](const AssessedChange *each) {
+            return pointsTo(cause, *each) && each->object.name.endsWith(cause.fault.object.name);
+        })) {
+        cause.fault.related = settingsIn(changes);
+        cause.supports += revert.proof;
+    }
 }
 
 /// Of two similar rules, or a new path and the files that it hides, the one that the cause repeats most of.
@@ -264,7 +303,8 @@ void ChangeCauses::attachBest(CauseVerdict &cause, const QVector<Suspect> &suspe
 bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) const
 {
     const bool isCited = suspect.mention == Mention::Strong;
-    return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isSinceWorking()
+    return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isEdit()
+        && suspect.first().reference != ChangeReference::Timestamp
         && (isCited || (!isKnown(cause) && !suspect.direct.isEmpty()));
 }
 
@@ -275,7 +315,14 @@ bool ChangeCauses::deservesCause(const Suspect &suspect) const
     // Nodes differ from each other, and from old copies, for many harmless reasons.
     const bool isOddOne = suspect.first().reference == ChangeReference::Peers && isOwn
         && suspect.changes.size() <= kFewDifferences;
-    if (!isCited && (suspect.seemsHarmless || (!suspect.isSinceWorking() && !isOddOne))) {
+    const ChangeReference reference = suspect.first().reference;
+    const bool isOnlyRecent =
+        reference == ChangeReference::Timestamp || reference == ChangeReference::Defaults;
+    if ((isOnlyRecent && !suspect.isRecentEdit)
+        || (reference == ChangeReference::Timestamp && std::ranges::any_of(m_causes, isStatedCause))) {
+        return false;
+    }
+    if (!isCited && (suspect.seemsHarmless || (!suspect.isEdit() && !isOddOne))) {
         return false;
     }
     const auto stands = [&](const CauseVerdict &each) {
@@ -309,8 +356,10 @@ bool ChangeCauses::deservesCause(const Suspect &suspect) const
         const bool isOutage = !isOfTenant && symptom->check && !symptom->isPath
             && !m_eval.facts().isLog(symptom->finding.evidence.value(0).source.probe)
             && std::ranges::none_of(suspect.explained, givesReason);
-        return (isDirect || !m_impact.isSecondary(*symptom)) && (isCited || isDirect || isOutage)
-            && (isOnlyAnswer || (isDirect && (isCited || symptom->check || isOfTenant)))
+        const bool followsEdit = suspect.isRecentEdit && !symptom->isPath;
+        return (isDirect || !m_impact.isSecondary(*symptom))
+            && (isCited || isDirect || isOutage || followsEdit)
+            && (isOnlyAnswer || followsEdit || (isDirect && (isCited || symptom->check || isOfTenant)))
             && std::ranges::none_of(m_causes, explainsIt);
     });
 }
@@ -374,13 +423,13 @@ void ChangeCauses::run(const QVector<Suspect> &suspects)
 
 } // namespace
 
-void addChangeCauses(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                     Diagnosis &diagnosis)
+void addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                     const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
 {
     ChangeAssessment &changes = diagnosis.stateChanges;
     changes = differencesFromReferences(stateOfCluster(eval, impact, diagnosis.facts),
                                         eval.facts().investigated().baseline, eval.facts().knowledge());
-    const QVector<Suspect> suspects = findSuspects(eval, impact, symptoms, diagnosis);
+    const QVector<Suspect> suspects = findSuspects(eval, catalog, impact, symptoms, diagnosis);
     ChangeCauses(eval, impact, diagnosis).run(suspects);
     QHash<QString, qsizetype> ranks;
     for (const Suspect &suspect : suspects) {

@@ -13,7 +13,7 @@ namespace gordian {
 
 /// Fills Diagnosis::stateChanges, and amends the graded causes, whose fixes are not joined yet. The diagnosis
 /// needs its facts and its workloads. A change is never a confirmed cause.
-void addChangeCauses(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                     Diagnosis &diagnosis);
+void addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                     const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
 
 } // namespace gordian

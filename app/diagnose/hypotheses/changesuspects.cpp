@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/text/linetime.h"
 #include "core/utc.h"
+#include "diagnose/logs/instance.h"
 #include "diagnose/vertices.h"
 #include "state/diff.h"
 #include "state/messages.h"
@@ -17,12 +18,16 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kMaxEditedSettings = 12;
+constexpr qint64 kHourSeconds = 3600;
+constexpr qint64 kDaySeconds = 24 * kHourSeconds;
 constexpr qsizetype kMaxErrors = 30; // of one log
 constexpr qsizetype kMaxCited = 300; // changes of one file that are looked for in errors
 
 struct Message {
     QString text;
     SourceRef source;
+    QStringList about = {}; ///< RE2 for the settings that can cause such an error
+    bool isFatal = false;
 };
 
 bool isAbout(const FailureGroup &group, const QString &object)
@@ -32,38 +37,54 @@ bool isAbout(const FailureGroup &group, const QString &object)
     });
 }
 
+/// The pattern of a stuck API object names the outputs that can show why.
+bool isKnownToDependOn(const Symptom &symptom, const QString &component, const KnowledgeBase &knowledge)
+{
+    return symptom.isClusterWide && symptom.error
+        && std::ranges::any_of(symptom.error->errorPattern->proof.in, [&](const QString &id) {
+               return knowledge.probe(id) && knowledge.probe(id)->component == component;
+           });
+}
+
 auto rankOf(const Suspect &suspect)
 {
     return std::tuple(suspect.isSinceWorking(), suspect.mention == Mention::Strong, !suspect.seemsHarmless,
-                      suspect.isReaderDown(), suspect.isOnlyWhereReaderFails, !suspect.direct.isEmpty(),
-                      suspect.mention, suspect.first().modified);
+                      suspect.isRecentEdit, suspect.isReaderDown(), suspect.isOnlyWhereReaderFails,
+                      !suspect.direct.isEmpty(), suspect.mention, suspect.first().modified);
 }
 
 class SuspectFinder {
 public:
-    SuspectFinder(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                  Diagnosis &diagnosis);
+    SuspectFinder(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                  const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
     QVector<Suspect> run();
 
 private:
     const FactStore &facts() const { return m_eval.facts(); }
     QDateTime timeOf(const Fact *fact) const;
+    qint64 ageOf(const AssessedChange &change) const;
     void addTimes(AssessedChange &change, const StateItem &item) const;
     Suspect linked(const AssessedChange &change, const StateItem &item, const QString &reader) const;
+    QStringList readersOf(const AssessedChange &change, const StateItem &item) const;
     std::optional<Suspect> assess(AssessedChange &change) const;
+    Message messageOf(const Symptom &symptom) const;
+    Mention mentionIn(const Message &message, const AssessedChange &change) const;
+    bool isRecentEdit(const Suspect &suspect) const;
     const QVector<Message> &newErrorsOf(const QString &node, const QString &component);
     void addCitations(Suspect &suspect);
 
     RuleEvaluator &m_eval;
+    const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     Diagnosis &m_diagnosis;
     QVector<const Symptom *> m_failures;
     QHash<QString, QVector<Message>> m_errors; ///< by vertex
 };
 
-SuspectFinder::SuspectFinder(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                             Diagnosis &diagnosis)
+SuspectFinder::SuspectFinder(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                             const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
     : m_eval(eval),
+      m_catalog(catalog),
       m_impact(impact),
       m_diagnosis(diagnosis)
 {
@@ -82,6 +103,13 @@ QDateTime SuspectFinder::timeOf(const Fact *fact) const
     const auto time = fact ? parseTimestamp(displayValue(fact->value)) : std::nullopt;
     return time ? QDateTime::fromMSecsSinceEpoch(*time - facts().clockOffset(fact->source.node), kUtc)
                 : QDateTime();
+}
+
+/// Of its file, in seconds.
+qint64 SuspectFinder::ageOf(const AssessedChange &change) const
+{
+    const QString &node = change.source.node;
+    return (facts().now(node) - facts().clockOffset(node) - change.modified.toMSecsSinceEpoch()) / 1000;
 }
 
 void SuspectFinder::addTimes(AssessedChange &change, const StateItem &item) const
@@ -120,7 +148,8 @@ Suspect SuspectFinder::linked(const AssessedChange &change, const StateItem &ite
         // Either end of a path can break it.
         const bool isOnPath = each->isPath && reach.contains(vertexId(change.node, finding.component));
         if (isOneWorkload ? !group || !isAbout(*group, change.file())
-                          : !isOnPath && !reached.contains(each)) {
+                          : !isOnPath && !reached.contains(each)
+                    && !isKnownToDependOn(*each, reader, facts().knowledge())) {
             continue;
         }
         suspect.explained.append(each);
@@ -135,6 +164,26 @@ Suspect SuspectFinder::linked(const AssessedChange &change, const StateItem &ite
     return suspect;
 }
 
+/// The packs cannot list every file, so any other is read by the components whose output has or names it.
+QStringList SuspectFinder::readersOf(const AssessedChange &change, const StateItem &item) const
+{
+    QStringList readers = item.readBy.keys();
+    readers.removeIf([&](const QString &each) { return !describesChange(item.readBy.value(each), change); });
+    if (!item.hasTimes || m_failures.isEmpty() || ageOf(change) > kDaySeconds) {
+        return readers;
+    }
+    QStringList referring;
+    for (const Component &component : facts().knowledge().components()) {
+        const Instance instance(m_catalog, change.node, component);
+        if (component.ownsFiles && instance.shows(change.file())) {
+            readers << component.id;
+        } else if (component.ownsFiles && instance.refersTo(change.file())) {
+            referring << component.id;
+        }
+    }
+    return readers.isEmpty() ? referring : readers;
+}
+
 std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
 {
     const StateItem &item = *findBy(facts().knowledge().state(), change.item, &StateItem::id);
@@ -145,13 +194,10 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         return std::tuple(each.isReaderDown(), !each.direct.isEmpty(), !each.reader.isEmpty(),
                           each.explained.size());
     };
-    for (const auto &[reader, globs] : item.readBy.asKeyValueRange()) {
-        if (describesChange(globs, change)) {
-            best =
-                std::max(best, linked(change, item, reader), [&](const Suspect &one, const Suspect &other) {
-                    return closeness(one) < closeness(other);
-                });
-        }
+    for (const QString &reader : readersOf(change, item)) {
+        best = std::max(best, linked(change, item, reader), [&](const Suspect &one, const Suspect &other) {
+            return closeness(one) < closeness(other);
+        });
     }
     change.reader = best.reader;
     if (change.relevance != Relevance::Unrelated) {
@@ -170,7 +216,7 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         return std::nullopt;
     }
     // A difference that the healthy node already had is harmless.
-    if (!change.isSinceWorking() && m_diagnosis.stateChanges.baselineTime.isValid()
+    if (!change.isSinceWorking() && !item.hasTimes && m_diagnosis.stateChanges.baselineTime.isValid()
         && !m_diagnosis.stateChanges.notCompared.contains(change.nodes.value(0))) {
         return std::nullopt;
     }
@@ -201,17 +247,70 @@ const QVector<Message> &SuspectFinder::newErrorsOf(const QString &node, const QS
     return errors;
 }
 
+Message SuspectFinder::messageOf(const Symptom &symptom) const
+{
+    if (!symptom.error) {
+        return {symptom.finding.says.in({}), symptom.finding.evidence.value(0).source};
+    }
+    const ErrorMatch &error = *symptom.error;
+    const auto inner = m_catalog.innerError(error);
+    QStringList about{error.proofPattern(), inner ? inner->proofPattern() : QString()};
+    about.removeAll(QString());
+    return {error.line.record.message, error.line.source, about, error.errorPattern->ends};
+}
+
+/// An error may not repeat a setting, and still be known to come from one of its kind.
+Mention SuspectFinder::mentionIn(const Message &message, const AssessedChange &change) const
+{
+    const QString key = change.object.name.section(u'.', -1);
+    const QStringList forms = change.object.in.isEmpty()
+        ? QStringList{change.object.name}
+        : QStringList{key + u'=' + change.after, key + QLatin1String(": ") + change.after,
+                      key + QLatin1String(" = ") + change.after};
+    const bool isAbout = std::ranges::any_of(message.about, [&](const QString &pattern) {
+        return std::ranges::any_of(forms,
+                                   [&](const QString &each) { return m_catalog.matches(pattern, each); });
+    });
+    return isAbout && !change.file().isEmpty() && !change.node.isEmpty()
+            && (message.isFatal || change.reference != ChangeReference::Timestamp)
+        ? Mention::Strong
+        : mentionOf(change, message.text);
+}
+
+bool SuspectFinder::isRecentEdit(const Suspect &suspect) const
+{
+    const AssessedChange &change = suspect.first();
+    if (suspect.isSinceWorking() || !change.modified.isValid()) {
+        return false;
+    }
+    const qint64 age = ageOf(change);
+    const bool isCited = suspect.mention == Mention::Strong;
+    if (change.reference != ChangeReference::Timestamp) {
+        // A new flag often comes with a volume for its file.
+        const auto settings = std::ranges::count_if(suspect.changes, [](const AssessedChange *each) {
+            return !each->object.name.contains(u".volume");
+        });
+        return (isCited || settings <= kFewDifferences)
+            && age < (isCited || !suspect.direct.isEmpty() ? kDaySeconds : kHourSeconds);
+    }
+    // The age of a file alone supports nothing: it is as likely to be that of a fix.
+    constexpr qint64 kSameEditSeconds = 15;
+    const bool isLatest =
+        std::ranges::all_of(facts().facts(change.node, FactRole::FileChanged), [&](const Fact *other) {
+            return change.modified.secsTo(timeOf(other)) <= kSameEditSeconds;
+        });
+    return isCited && isLatest && age < kHourSeconds;
+}
+
 void SuspectFinder::addCitations(Suspect &suspect)
 {
     QVector<Message> messages;
     for (const Symptom *each : suspect.direct + suspect.explained) {
-        const SourceRef source =
-            each->error ? each->error->line.source : each->finding.evidence.value(0).source;
+        const Message message = messageOf(*each);
         // A tenant must not be able to direct a revert on a node.
         if (messages.size() < kMaxErrors && (suspect.direct.contains(each) || !m_impact.isSecondary(*each))
-            && (suspect.first().node.isEmpty() || !facts().isTenantText(source))) {
-            messages.append(
-                {each->error ? each->error->line.record.message : each->finding.says.in({}), source});
+            && (suspect.first().node.isEmpty() || !facts().isTenantText(message.source))) {
+            messages.append(message);
         }
     }
     // The log only adds to an error that names nothing, since a component logs much else as it fails.
@@ -223,7 +322,7 @@ void SuspectFinder::addCitations(Suspect &suspect)
         for (qsizetype i = 0; i < messages.size() + logged.size(); ++i) {
             const bool isSymptom = i < messages.size();
             const Message &message = isSymptom ? messages.at(i) : logged.at(i - messages.size());
-            const std::pair found(mentionOf(*change, message.text), isSymptom);
+            const std::pair found(mentionIn(message, *change), isSymptom);
             if (found.first > (isSymptom ? Mention::None : Mention::Weak) && found > mentions.value(change)) {
                 mentions.insert(change, found);
                 change->citation = m_eval.textRenderer().evidence(message.source);
@@ -280,6 +379,7 @@ QVector<Suspect> SuspectFinder::run()
         if (suspect.cited == 0 && !suspect.seemsHarmless) {
             suspect.changes.removeIf(isHarmless);
         }
+        suspect.isRecentEdit = isRecentEdit(suspect);
     }
     std::ranges::stable_sort(suspects, std::greater(), rankOf);
     return suspects;
@@ -297,10 +397,10 @@ bool Suspect::isReplacement() const
     return changes.size() > kMaxEditedSettings;
 }
 
-QVector<Suspect> findSuspects(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                              Diagnosis &diagnosis)
+QVector<Suspect> findSuspects(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                              const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
 {
-    return SuspectFinder(eval, impact, symptoms, diagnosis).run();
+    return SuspectFinder(eval, catalog, impact, symptoms, diagnosis).run();
 }
 
 } // namespace gordian

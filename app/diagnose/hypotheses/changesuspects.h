@@ -12,6 +12,9 @@
 
 namespace gordian {
 
+/// So many differences can still be named in one cause.
+inline constexpr qsizetype kFewDifferences = 4;
+
 /// The changes of one file or API object, or one other change.
 struct Suspect {
     QVector<AssessedChange *> changes; ///< the one that an error names most clearly first
@@ -24,9 +27,12 @@ struct Suspect {
     QVector<const Symptom *> direct; ///< those of the reader itself
     bool seemsHarmless = false; ///< its changes are minor, or a node on which nothing fails has them too
     bool isOnlyWhereReaderFails = false; ///< of one of its changes; a test of a path does not count
+    /// No earlier state is known to have worked, but the file was just modified and few settings stand out.
+    bool isRecentEdit = false;
 
     const AssessedChange &first() const { return *changes.first(); }
     bool isSinceWorking() const { return first().isSinceWorking(); }
+    bool isEdit() const { return isSinceWorking() || isRecentEdit; }
     bool isReaderDown() const;
     /// So many settings differ that the file was not edited, but replaced.
     bool isReplacement() const;
@@ -34,7 +40,7 @@ struct Suspect {
 
 /// Sets the reader, the times and the citation of each change, and whether it is Related or Pending. Returns
 /// those that may be a cause, the most likely first.
-QVector<Suspect> findSuspects(RuleEvaluator &eval, const Impact &impact, const QVector<Symptom> &symptoms,
-                              Diagnosis &diagnosis);
+QVector<Suspect> findSuspects(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                              const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
 
 } // namespace gordian

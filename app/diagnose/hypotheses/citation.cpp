@@ -3,6 +3,8 @@
 
 #include "diagnose/hypotheses/citation.h"
 
+#include "state/configfile.h"
+
 #include <QRegularExpression>
 #include <QSet>
 
@@ -123,6 +125,19 @@ Mention mentionOf(const ObjectChange &change, const QString &message)
                                         mentionOfValues(change, tokensOf(object.name), message)),
                      mentionOfValues(change, after - before, message),
                      std::min(Mention::Weak, mentionOfValues(change, before - after, message))});
+}
+
+bool namesContentOf(const AssessedChange &change, const QString &message)
+{
+    if (change.object.kind != ObjectKind::File || !change.before.isEmpty()) {
+        return false;
+    }
+    const QByteArray text = change.currentText.toUtf8();
+    const auto settings = settingsOfText(formatOfFile(change.file(), text), text).value_or(FileSettings());
+    return std::ranges::any_of(settings.all, [&](const FileSetting &each) {
+        return mentionOf({{ObjectKind::Setting, each.name, change.file()}, {}, {}, each.value, {}}, message)
+            == Mention::Strong;
+    });
 }
 
 } // namespace gordian

@@ -18,4 +18,7 @@ enum class Mention {
 
 Mention mentionOf(const ObjectChange &change, const QString &message);
 
+/// Whether the message clearly names a setting in a file that was added as a whole.
+bool namesContentOf(const AssessedChange &change, const QString &message);
+
 } // namespace gordian

@@ -6,7 +6,7 @@
 // confidence and order. Values that refer to the FactStore and the LogIndex; the RuleEvaluator's thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/hypotheses/configchanges.h"
+#include "diagnose/grading/impact.h"
 
 namespace gordian {
 
@@ -29,7 +29,6 @@ struct Hypothesis {
     QVector<Evidence> objectEvidence; ///< for a sentence that says more than the proof
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
-    std::optional<ConfigChange> change; ///< that `setting` lists, if it does
 
     bool isObserved() const { return basis == Basis::Observed; }
 };
@@ -57,7 +56,7 @@ Hypotheses proposeKnownCauses(RuleEvaluator &eval, const Impact &impact);
 Hypothesis hypothesisFromLine(RuleEvaluator &eval, const QString &node, const QString &component,
                               const ErrorMatch &line);
 
-/// Follows each failure to an unmet dependency, a changed setting or an error that names what to change.
+/// Follows each failure to an unmet dependency or an error that names what to change.
 QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog,
                                         const Impact &impact, const QVector<Symptom> &symptoms);
 

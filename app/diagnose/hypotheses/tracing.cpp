@@ -4,10 +4,8 @@
 
 #include "core/text/glob.h"
 #include "diagnose/fixes.h"
-#include "diagnose/hypotheses/configchanges.h"
 #include "diagnose/hypotheses/dependencies.h"
 #include "diagnose/logs/instance.h"
-#include "diagnose/revertparameters.h"
 #include "diagnose/vertices.h"
 
 #include <QRegularExpression>
@@ -53,14 +51,22 @@ ObjectRef objectOf(const FactStore &facts, const Finding &finding)
         : ObjectRef{ObjectKind::Resource, facts.knowledge().component(finding.component)->name.in({}), {}};
 }
 
+bool isConfiguration(const KnowledgeBase &knowledge, const QString &probe)
+{
+    const QString &syntax = knowledge.probe(probe)->syntax;
+    return syntax == u"yaml" || syntax == u"toml"
+        || std::ranges::any_of(knowledge.state(), [&](const StateItem &each) {
+               return each.probe == probe && !each.usual.isEmpty();
+           });
+}
+
 class Tracer {
 public:
     Tracer(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact)
         : m_eval(eval),
           m_catalog(catalog),
           m_impact(impact),
-          m_dependencies(catalog, impact),
-          m_changes(catalog, impact)
+          m_dependencies(catalog, impact)
     {
     }
 
@@ -69,36 +75,21 @@ public:
 private:
     const FactStore &facts() const { return m_eval.facts(); }
     LogTail relatedState(const Symptom &symptom, const ErrorMatch &error) const;
-    QVector<Evidence> evidenceOf(const ConfigChange &change) const;
     Hypothesis fromDependency(const Symptom &symptom, const ErrorMatch &line) const;
     Hypothesis fromError(const Symptom &symptom, const ErrorMatch &error,
-                         const std::optional<ConfigChange> &change,
                          const std::optional<ErrorMatch> &dependency) const;
-    std::optional<Hypothesis> fromChange(const Symptom &symptom, const ConfigChange &change) const;
     std::optional<Hypothesis> fromCheck(const Symptom &symptom, const QStringList &checks) const;
-    bool isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
-                         const std::optional<ConfigChange> &setting) const;
 
     RuleEvaluator &m_eval;
     const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     Dependencies m_dependencies;
-    ConfigChanges m_changes;
 };
 
 LogTail Tracer::relatedState(const Symptom &symptom, const ErrorMatch &error) const
 {
     const Component &component = *facts().knowledge().component(symptom.finding.component);
     return Instance(m_catalog, symptom.finding.node, component).relatedState(error);
-}
-
-QVector<Evidence> Tracer::evidenceOf(const ConfigChange &change) const
-{
-    QVector<Evidence> evidence;
-    for (const ErrorMatch &each : change.isNarrow() ? change.differences : QVector<ErrorMatch>()) {
-        evidence.append(m_eval.textRenderer().evidence(each.line.source));
-    }
-    return evidence << m_eval.textRenderer().evidence(*change.change);
 }
 
 /// An error that names nothing points to the program that logged it.
@@ -147,7 +138,6 @@ Hypothesis Tracer::fromDependency(const Symptom &symptom, const ErrorMatch &line
 }
 
 Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
-                             const std::optional<ConfigChange> &change,
                              const std::optional<ErrorMatch> &dependency) const
 {
     const Finding &failing = symptom.finding;
@@ -159,8 +149,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     QStringList settings;
     for (const TailLine &line : relatedState(symptom, error)) {
         verdict.proof.append(m_eval.textRenderer().evidence(line.source));
-        if (const auto syntax = facts().knowledge().probe(line.source.probe)->syntax; syntax == u"yaml"
-            || syntax == u"toml" || m_catalog.classifyLine(line, ErrorPattern::Kind::Difference)) {
+        if (isConfiguration(facts().knowledge(), line.source.probe)) {
             settings.append(line.record.message.mid(line.record.message.startsWith(u"- ") ? 2 : 0));
             result.settingEvidence.append(verdict.proof.last());
         }
@@ -171,60 +160,15 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     result.basis = observedOrLogged(symptom.isDown() && error.isClassified() && error.errorPattern->ends
                                     && !error.errorPattern->quotes
                                     && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe)));
-    if (change && (change->matchesError || change->isOwn)) {
-        result.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : result.setting;
-        result.settingEvidence = evidenceOf(*change);
-        result.change = change;
-        if (verdict.fixes.isEmpty() && !reliesOnTenantText(facts(), verdict)) {
-            verdict.fixes = fromChange(symptom, *change).value_or(Hypothesis()).verdict.fixes;
-        }
-    } else if (dependency) {
+    if (dependency) {
         result.setting = dependency->object();
         result.settingEvidence = {m_eval.textRenderer().evidence(dependency->line.source)};
-    } else if (change) {
-        verdict.supports = evidenceOf(*change);
     }
-    result.isApiObject |= symptom.isClusterWide && !change && settings.isEmpty();
+    result.isApiObject |= symptom.isClusterWide && settings.isEmpty();
     if (ErrorMatch traced = error; !error.isClassified() && !result.setting.isEmpty()) {
         traced.groups.insert(QStringLiteral("object"), result.setting);
         verdict.steps = hypothesisFromLine(m_eval, failing.node, failing.component, traced).verdict.steps;
     }
-    return result;
-}
-
-std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const ConfigChange &change) const
-{
-    TailLine timestamp{change.change->source, {}, {}, {}};
-    timestamp.record.message = m_eval.textRenderer().evidence(*change.change).lines.value(0);
-    auto line = change.isNarrow() ? change.differences.first()
-                                  : m_catalog.classifyLine(timestamp, ErrorPattern::Kind::Difference);
-    if (!line) {
-        return std::nullopt;
-    }
-    line->groups.insert(QStringLiteral("object"), settingsOf(change));
-    Hypothesis result = hypothesisFromLine(m_eval, change.node, change.component->id, *line);
-    result.verdict.proof = evidenceOf(change);
-    result.verdict.fault = faultOf(change);
-    if (change.matchesError && !change.isNarrow()) {
-        result.verdict.fault.error = shortenMessage(symptom.error->line.record.message);
-    }
-    result.isCircumstantial = !change.matchesError && m_impact.isSecondary(symptom) && !symptom.isDown();
-    if (!result.isCircumstantial && (change.matchesError || change.isOwn)) {
-        result.setting = settingsOf(change);
-        result.change = change;
-        result.settingEvidence = result.verdict.proof;
-    }
-    EvidenceSet evidenceSet;
-    const QMap<QString, QString> parameters = revertParameters(m_catalog, change);
-    evidenceSet.supply("difference", parameters);
-    // That a setting changed is no reason to ask for another value, unless the error is about it alone.
-    CauseVerdict fixable = result.verdict;
-    fixable.fault = change.rejected
-        ? faultOf({change.node, change.component, change.change, {*change.rejected}})
-        : Fault();
-    result.verdict.fixes = fixesFor(m_eval, fixable, evidenceSet);
-    // Only now: a default is no reason for the fix of any setting to restore it.
-    result.verdict.fault.expected = parameters.value(QStringLiteral("usual"));
     return result;
 }
 
@@ -255,20 +199,6 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
     return std::nullopt;
 }
 
-/// An error that names what to change is the cause, unless it only follows from a change to another
-/// component. The reason for an exit is the cause if a setting of the component itself has changed.
-bool Tracer::isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
-                             const std::optional<ConfigChange> &setting) const
-{
-    if (error.namesCause() || (!error.errorPattern->quotes && !relatedState(symptom, error).isEmpty())) {
-        const bool isPropagated = setting && !setting->isOwn && (setting->matchesError || !symptom.isDown());
-        return !isPropagated || error.errorPattern->ends;
-    }
-    const bool isExitError = error.errorPattern->kind == ErrorPattern::Kind::Reason
-        && symptom.error->errorPattern == error.errorPattern;
-    return isExitError && setting && setting->isOwn;
-}
-
 bool isCertain(const std::optional<ErrorMatch> &dependency)
 {
     return dependency && !dependency->errorPattern->suspected;
@@ -292,34 +222,24 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
         checks += inner->errorPattern->checks;
         error = inner->namesCause() ? inner : error;
     }
-    const auto change = m_changes.behind(symptom);
     if (dependency && (isNodelessWorkload(symptom) || !m_impact.isSecondary(symptom))
-        && !(error && error->namesCause() && (symptom.workload.isEmpty() || !dependency->isClassified()))
-        && !(change && change->matchesError)) {
+        && !(error && error->namesCause() && (symptom.workload.isEmpty() || !dependency->isClassified()))) {
         return fromDependency(symptom, *dependency);
     }
     if (error && facts().isTenantText(error->line.source)) {
-        return error->namesCause() || (change && change->matchesError)
-            ? std::optional(fromError(symptom, *error, change, dependency))
-            : std::nullopt;
+        return error->namesCause() ? std::optional(fromError(symptom, *error, dependency)) : std::nullopt;
     }
     if (auto unmet = fromCheck(symptom, checks)) {
-        if (change && change->isOwn && change->isNarrow()) {
-            unmet->setting = settingsOf(*change);
-            unmet->change = change;
-            unmet->settingEvidence = evidenceOf(*change);
-        }
         return unmet;
     }
-    if (error && isErrorTheCause(symptom, *error, change)) {
-        return fromError(symptom, *error, change, dependency);
+    if (error
+        && (error->namesCause()
+            || (!error->errorPattern->quotes && !relatedState(symptom, *error).isEmpty()))) {
+        return fromError(symptom, *error, dependency);
     }
-    if (auto unmet = symptom.isDown() && !change && facts().isQueried(symptom.finding.node)
-            ? fromCheck(symptom, {QStringLiteral("*")})
-            : std::nullopt) {
-        return unmet;
-    }
-    return change ? fromChange(symptom, *change) : std::nullopt;
+    return symptom.isDown() && facts().isQueried(symptom.finding.node)
+        ? fromCheck(symptom, {QStringLiteral("*")})
+        : std::nullopt;
 }
 
 } // namespace

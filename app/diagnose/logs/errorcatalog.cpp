@@ -138,16 +138,10 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
         }
         const Component *only =
             kind == Reason ? m_facts.knowledge().component(errorPattern.component) : nullptr;
-        const auto word =
-            only && only->log != line.source.probe ? std::nullopt : match(errorPattern, line, text);
-        if (!word) {
-            continue;
+        if (auto word =
+                only && only->log != line.source.probe ? std::nullopt : match(errorPattern, line, text)) {
+            return word;
         }
-        const QStringList &spared = m_facts.distribution(line.source.node).exemptions;
-        if (kind == Difference && anyGlobMatches(spared, QLatin1String("setting:") + word->object())) {
-            continue; // set by the installer
-        }
-        return word;
     }
     return std::nullopt;
 }

@@ -3,6 +3,7 @@
 #include "diagnose/logs/instance.h"
 
 #include "core/text/glob.h"
+#include "state/defaults.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -231,7 +232,7 @@ LogTail Instance::relatedState(const ErrorMatch &error) const
         // A flag with its default value shows nothing.
         lines.removeIf([&](const TailLine &line) {
             return line.record.message.startsWith(u"- --")
-                && !m_catalog.classifyLine(line, ErrorPattern::Kind::Difference);
+                && isUsualFlag(line.record.message.mid(2), facts().knowledge(), facts().distribution(m_node));
         });
     }
     return lines.last(std::min(lines.size(), kMaxStateLines));

@@ -180,8 +180,8 @@ QString placeholderError(const KnowledgeBase &knowledge, const QString &name, co
         || name == QLatin1String("subject") || name == QLatin1String("file") || knowledge.isLocation(name)) {
         return {};
     }
-    static const QRegularExpression differenceRegex(QStringLiteral(
-        "^difference\\.(?:file|usual|rejected|corrected|obsolete|(?:added|changed)-(?:flag|key))$"));
+    static const QRegularExpression differenceRegex(
+        QStringLiteral("^difference\\.(?:rejected|corrected|obsolete)$"));
     static const QRegularExpression supplied(QStringLiteral(
         R"(^(?:object\.(?:name|in|actual|expected|kind|namespace|owner|words|file)|(?:option|with|match|your)\.[a-z_-]+)$)"));
     if (name.contains(differenceRegex) || name.contains(supplied)) {

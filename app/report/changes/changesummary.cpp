@@ -46,14 +46,15 @@ constexpr std::array kIcons{"file",      "file",      "file", "file",        "po
                             "interface", "container", "cube", "cube",        "host"};
 static_assert(kIcons.size() == kObjectKindNames.size());
 
-bool isIn(ChangeView view, const AssessedChange &change)
+bool isIn(ChangeView view, const AssessedChange &change, bool hasBaseline)
 {
     using enum ChangeReference;
     switch (view) {
     case ChangeView::Baseline:
-        return change.reference == Baseline;
+        return change.reference == Baseline || (change.reference == Timestamp && hasBaseline);
     case ChangeView::Peers:
-        return change.reference == Peers || change.reference == Copy || change.reference == Revision;
+        return change.reference != Baseline && change.reference != NextBoot
+            && !(change.reference == Timestamp && hasBaseline);
     case ChangeView::NextBoot:
         break;
     }
@@ -73,7 +74,10 @@ QVector<FaultRow> reasonsOf(const AssessedChange &change, const CaseFormatter &w
     QVector<FaultRow> rows{
         {words.say(QT_TRANSLATE_NOOP("report", "Read by")), reader.isEmpty() ? reader : use.arg(reader)},
         {words.say(QT_TRANSLATE_NOOP("report", "Named by")), change.citation.lines.value(0)},
-        {words.say(QT_TRANSLATE_NOOP("report", "Compared with")), change.referenceName},
+        {words.say(QT_TRANSLATE_NOOP("report", "Compared with")),
+         change.reference == ChangeReference::Defaults
+             ? words.say(QT_TRANSLATE_NOOP("report", "The defaults of the installer"))
+             : change.referenceName},
         {words.say(QT_TRANSLATE_NOOP("report", "Unchanged on")),
          change.reference == ChangeReference::Baseline ? words.list(change.unchangedOn) : QString()}};
     rows.removeIf([](const FaultRow &each) { return each.value.isEmpty(); });
@@ -156,9 +160,10 @@ QString detailOf(ChangeView view, const ChangeSummary &summary, const CaseFormat
 {
     const ChangeAssessment &changes = words.input().diagnosis.stateChanges;
     if (view == ChangeView::Peers) {
-        return words.say(QT_TRANSLATE_NOOP("report",
-                                           "Nodes are compared with healthy nodes of the same role, and "
-                                           "files with the copies that the cluster has kept."));
+        return words.say(
+            QT_TRANSLATE_NOOP("report",
+                              "Nodes are compared with healthy nodes of the same role, and "
+                              "files with the copies that the cluster has kept, or with the defaults."));
     }
     if (view == ChangeView::NextBoot) {
         return words.say(QT_TRANSLATE_NOOP("report",
@@ -209,6 +214,9 @@ QString describeValues(const ObjectChange &change, const Phrases &phrases)
             : value == kInvalid ? phrases.say(QT_TRANSLATE_NOOP("report", "invalid"))
                                 : value;
     };
+    if (change.object.kind == ObjectKind::File && change.after == kModified) {
+        return phrases.say(QT_TRANSLATE_NOOP("report", "modified; the earlier content is not known"));
+    }
     if (change.before + change.after == kPresent) {
         return phrases.say(change.after.isEmpty() ? QT_TRANSLATE_NOOP("report", "removed")
                                                   : QT_TRANSLATE_NOOP("report", "added"));
@@ -223,7 +231,7 @@ ChangeSummary summarizeChanges(const CaseFormatter &words, ChangeView view)
     QHash<QString, qsizetype> places;
     for (const AssessedChange &change : changes.all) {
         const Relevance relevance = std::max(change.relevance, Relevance::Related);
-        if (!isIn(view, change)) {
+        if (!isIn(view, change, changes.baselineTime.isValid())) {
             continue;
         }
         if (summary.sections.isEmpty() || summary.sections.last().relevance != relevance) {

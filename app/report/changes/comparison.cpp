@@ -3,6 +3,7 @@
 
 #include "report/changes/comparison.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "report/formats/jsonvalues.h"
 #include "report/summary/caseformatter.h"
@@ -26,7 +27,7 @@ LaterNodeIds laterIdsOf(const ClusterSnapshot &before, const ClusterSnapshot &af
     for (const NodeSnapshot &node : before.nodes) {
         const NodeSnapshot *same = sameNodeIn(after, NodeSnapshot{node.id, node.name, node.health, {}});
         // The ID of a node that is gone may now be that of another.
-        ids.insert(node.id, same ? same->id : QString(u"gone " + node.id));
+        ids.insert(node.id, same ? same->id : u"gone %1"_s.arg(node.id));
     }
     return ids;
 }

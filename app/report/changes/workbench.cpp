@@ -102,28 +102,19 @@ void WorkbenchWriter::addLog()
         dotSeparated({m_words.on(m_words.componentName(owner, log->node), {log->node}), reference});
 }
 
-/// A reboot is no change of a value, but activates earlier ones. Without a baseline, the times of files are
-/// all that is known.
+/// A reboot is no change of a value, but activates earlier ones.
 void WorkbenchWriter::addEvents()
 {
     const QDateTime &baseline = diagnosis().stateChanges.baselineTime;
     const QDateTime since = baseline.isValid() ? baseline : reportTime(investigated()).addDays(-1);
     QVector<NearbyChange> events;
     for (const TimelineEvent &each : diagnosis().timeline) {
-        if (each.node != m_bench.subject.node || each.time <= since) {
-            continue;
-        }
-        const QString time = m_words.phrases().timePoint(each.time);
-        if (each.kind == TimelineKind::Boot) {
-            events.prepend(
-                {m_words.say(QT_TRANSLATE_NOOP("report", "The node booted")), {}, time, {}, each.source});
-        } else if (each.kind == TimelineKind::ConfigChanged && !baseline.isValid()) {
-            events.prepend(
-                {each.subject,
-                 m_words.say(QT_TRANSLATE_NOOP("report", "modified; the earlier content is not known")),
-                 time,
-                 {},
-                 each.source});
+        if (each.kind == TimelineKind::Boot && each.node == m_bench.subject.node && each.time > since) {
+            events.prepend({m_words.say(QT_TRANSLATE_NOOP("report", "The node booted")),
+                            {},
+                            m_words.phrases().timePoint(each.time),
+                            {},
+                            each.source});
         }
     }
     m_bench.changes += events;

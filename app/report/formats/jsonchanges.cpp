@@ -16,7 +16,8 @@ Json changesAsJson(const ReportContext &context)
 {
     // In enum order.
     constexpr std::array kRelevances{"cause", "related", "pending", "unrelated", "ruled-out"};
-    constexpr std::array kReferences{"baseline", "revision", "peers", "copy", "next-boot"};
+    constexpr std::array kReferences{"baseline",  "revision", "peers",    "copy",
+                                     "next-boot", "defaults", "timestamp"};
     const ChangeSummary summary = reportedChanges(context.words);
     if (summary.headline.isEmpty()) {
         return {};

@@ -1730,14 +1730,6 @@ texts:
     ru: 'Внешнее хранилище: {distribution.datastore}'
   - en: No distribution-managed datastore
     ru: У дистрибутива нет собственного хранилища
-  - en: '{component} config was changed before the failure and differs from the defaults'
-    ru: Конфигурация {component} изменена перед сбоем и отличается от стандартной
-  - en: >-
-      The file was modified in the last 24 hours and differs from a standard installation. The service reads it on every
-      start.
-    ru: Файл изменён за последние сутки и отличается от стандартного. Служба читает его при каждом запуске.
-  - en: Roll back the change to the configuration file and check that the component starts.
-    ru: Откатите изменение файла конфигурации и проверьте, что компонент запускается.
   - en: Restart the server to renew its certificates
     ru: Перезапустить сервер для продления сертификатов
   - en: >-

@@ -138,18 +138,6 @@ texts:
     ru: Включить br_netfilter и IP forwarding с сохранением после перезагрузки
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Load br_netfilter.
-    ru: Загрузите br_netfilter.
-  - en: Enable IP forwarding.
-    ru: Включите IP forwarding.
-  - en: Enable iptables for bridged traffic.
-    ru: Включите iptables для трафика через мост.
-  - en: 'Update {host.last-sysctl-file-off}, or it will disable the sysctl again at boot.'
-    ru: 'Исправьте {host.last-sysctl-file-off}, иначе параметр sysctl снова отключится при загрузке.'
-  - en: Load br_netfilter at boot.
-    ru: Добавьте br_netfilter в автозагрузку.
-  - en: Make both sysctl settings persist across reboots.
-    ru: 'Сохраните оба параметра sysctl, чтобы они действовали после перезагрузки.'
   - en: both sysctls stay enabled
     ru: оба параметра sysctl остаются включены
   - en: Memory cgroup is disabled
@@ -630,14 +618,6 @@ texts:
     ru: Увеличить лимиты inotify с сохранением после перезагрузки
   - en: The kubelet restarts; containers keep running.
     ru: kubelet перезапустится; контейнеры продолжат работать.
-  - en: Raise fs.inotify.max_user_instances.
-    ru: Увеличьте fs.inotify.max_user_instances.
-  - en: Persist fs.inotify.max_user_instances = 8192.
-    ru: 'Сохраните fs.inotify.max_user_instances = 8192 в конфигурации sysctl.'
-  - en: Raise fs.inotify.max_user_watches.
-    ru: Увеличьте fs.inotify.max_user_watches.
-  - en: Persist fs.inotify.max_user_watches = 1048576.
-    ru: 'Сохраните fs.inotify.max_user_watches = 1048576 в конфигурации sysctl.'
   - en: Configured install disk does not exist
     ru: Указанный для установки диск не существует
   - en: >-
@@ -1049,10 +1029,6 @@ texts:
     ru: Задать и сохранить значения sysctl, нужные kubelet
   - en: The kubelet restarts. From now on, the node reboots 10 seconds after a kernel panic.
     ru: kubelet перезапустится. В дальнейшем узел будет перезагружаться через 10 секунд после kernel panic.
-  - en: Back up the current values and set the six sysctls the kubelet requires.
-    ru: 'Сохраните текущие значения и задайте шесть параметров sysctl, нужных kubelet.'
-  - en: Persist the sysctls across reboots.
-    ru: 'Сохраните параметры sysctl, чтобы они действовали после перезагрузки.'
   - en: 'Installer cannot replace the container runtime: package conflict'
     ru: 'Установщик не может заменить runtime: конфликт пакетов'
   - en: >-
@@ -2619,23 +2595,8 @@ texts:
     ru: Сбой операции с cgroup
   - en: An Ansible task failed
     ru: Задача Ansible завершилась с ошибкой
-  - en: A file that {component} reads was changed just before the failure
-    ru: Файл, который читает {component}, изменён незадолго до сбоя
-  - en: >-
-      No error message explains the failure. The last thing that changed before the failure was this file's contents,
-      permissions or owner.
-    ru: >-
-      Ошибок, объясняющих сбой, нет. Последнее, что изменилось перед сбоем, — содержимое, права или владелец этого
-      файла.
   - en: Compare the file with a backup or with the same file on another node, and roll back the change.
     ru: Сравните файл с резервной копией или файлом на другом узле и откатите изменение.
-  - en: A network sysctl was changed on {node} before the failure
-    ru: Перед сбоем на {node} изменён сетевой параметр sysctl
-  - en: >-
-      The sysctl file changed in the last 24 hours. The setting affects every connection on the node and is not required by Kubernetes.
-    ru: Файл sysctl изменён за последние сутки. Параметр влияет на все соединения узла и не нужен для работы Kubernetes.
-  - en: Remove the setting from its sysctl file, and restore the previous value with sysctl -w.
-    ru: Удалите параметр из файла sysctl и верните прежнее значение через sysctl -w.
   - en: A firewall rule on {node} blocks or redirects the connection
     ru: Правило файрвола на {node} блокирует или перенаправляет соединение
   - en: 'The firewall rule is not managed by Kubernetes. It matches the unreachable address or port, or refers to an IP set.'
@@ -2787,3 +2748,19 @@ texts:
     ru: 'Вернуть {object.name} значение {object.expected} — сейчас и при загрузке'
   - en: 'Errors of all services since the boot'
     ru: 'Ошибки всех служб с момента загрузки'
+  - en: '{object} ({node}) exists, but {related} does not have it'
+    ru: '{object} ({node}) существует, а в {related} этого нет'
+  - en: '{object} ({node}) is missing, but {related} has it'
+    ru: '{object} ({node}) отсутствует, а в {related} есть'
+  - en: '{object} ({node}) is {actual} in a recently modified file, but the default is {expected}'
+    ru: '{object} ({node}) в недавно изменённом файле имеет значение {actual}, а по умолчанию — {expected}'
+  - en: '{object} ({node}) is {actual} in a recently modified file, which is not the default'
+    ru: '{object} ({node}) в недавно изменённом файле имеет нестандартное значение {actual}'
+  - en: '{object} ({node}) is missing from a recently modified file, but the default is {expected}'
+    ru: '{object} ({node}) отсутствует в недавно изменённом файле, а по умолчанию — {expected}'
+  - en: 'It affects {component}, which fails or is needed by what fails. The earlier content of the file is not known, so check whether the setting is new.'
+    ru: 'Это влияет на {component}: он неисправен или нужен тому, что неисправно. Прежнее содержимое файла неизвестно, поэтому проверьте, новая ли это настройка.'
+  - en: '{object} ({node}) was modified just before {component} failed'
+    ru: '{object} ({node}) изменён незадолго до сбоя {component}'
+  - en: 'It is the last file that changed on the node, and the error points to it. Its earlier content, permissions and owner are not known.'
+    ru: 'Это последний изменённый файл на узле, и ошибка указывает на него. Его прежние содержимое, права и владелец неизвестны.'

@@ -512,42 +512,6 @@ texts:
     ru: Отсутствующий файл, указанный в манифесте
   - en: Files, images and etcd address in the manifests
     ru: Файлы, образы и адрес etcd в манифестах
-  - en: kubeadm default settings missing from the configuration
-    ru: 'Стандартные настройки kubeadm, которых нет в конфигурации'
-  - en: '{component} config was changed before the failure and differs from the defaults'
-    ru: Конфигурация {component} изменена перед сбоем и отличается от стандартной
-  - en: >-
-      The file changed in the last 24 hours and differs from the kubeadm and package defaults. It is used by the failing component or one of its
-      dependencies.
-    ru: >-
-      Файл изменён за последние сутки и отличается от стандартного из kubeadm или пакета. Его читает неисправный
-      компонент или одна из его зависимостей.
-  - en: Roll back the change to the kube-apiserver manifest and check that the component starts.
-    ru: Откатите изменение манифеста kube-apiserver и проверьте, что компонент запускается.
-  - en: Roll back the change to the etcd manifest and check that the component starts.
-    ru: Откатите изменение манифеста etcd и проверьте, что компонент запускается.
-  - en: Roll back the change to the kube-controller-manager manifest and check that the component starts.
-    ru: Откатите изменение манифеста kube-controller-manager и проверьте, что компонент запускается.
-  - en: Roll back the change to the kube-scheduler manifest and check that the component starts.
-    ru: Откатите изменение манифеста kube-scheduler и проверьте, что компонент запускается.
-  - en: Roll back the change to the manifest and check that the component starts.
-    ru: Откатите изменение манифеста и проверьте, что компонент запускается.
-  - en: Roll back the change to the configuration file and check that the component starts.
-    ru: Откатите изменение файла конфигурации и проверьте, что компонент запускается.
-  - en: Roll back the change to the kubeconfig and check that the component starts.
-    ru: Откатите изменение kubeconfig и проверьте, что компонент запускается.
-  - en: Roll back the change to the systemd unit and check that the component starts.
-    ru: Откатите изменение юнита systemd и проверьте, что компонент запускается.
-  - en: Roll back the change to the kubelet configuration and check that the component starts.
-    ru: Откатите изменение конфигурации kubelet и проверьте, что компонент запускается.
-  - en: Roll back the change to the kubelet flags and check that the component starts.
-    ru: Откатите изменение флагов kubelet и проверьте, что компонент запускается.
-  - en: Roll back the change to the containerd configuration and check that the component starts.
-    ru: Откатите изменение конфигурации containerd и проверьте, что компонент запускается.
-  - en: Roll back the change to the kube-proxy configuration and check that the component starts.
-    ru: Откатите изменение конфигурации kube-proxy и проверьте, что компонент запускается.
-  - en: Roll back the change to the CNI configuration and check that the component starts.
-    ru: Откатите изменение конфигурации CNI и проверьте, что компонент запускается.
   - en: Control plane component rejects a flag value
     ru: Компонент control plane отклоняет значение флага
   - en: Control plane component reports an unknown flag
@@ -576,32 +540,6 @@ texts:
     ru: изоляция
   - en: cluster
     ru: кластер
-  - en: Remove {difference.added-flag} from the {component} manifest
-    ru: Удалить {difference.added-flag} из манифеста {component}
-  - en: The kubelet restarts {component}; with a single control plane node, the API is unavailable during the restart.
-    ru: kubelet перезапустит {component}; если узел control plane один, API в это время будет недоступен.
-  - en: Reset {difference.changed-flag} in {component} to the kubeadm default, {difference.usual}
-    ru: 'Вернуть флагу {difference.changed-flag} в {component} стандартное значение kubeadm: {difference.usual}'
-  - en: The kubelet restarts {component}; workloads keep running.
-    ru: kubelet перезапустит {component}; рабочие нагрузки продолжат работать.
-  - en: Remove {difference.added-key} from the kubelet configuration
-    ru: Удалить {difference.added-key} из конфигурации kubelet
-  - en: Remove {difference.added-key} to restore its default.
-    ru: Удалите {difference.added-key}, чтобы вернуть значение по умолчанию.
-  - en: Reset {difference.changed-key} in {component} to the kubeadm default, {difference.usual}
-    ru: 'Вернуть параметру {difference.changed-key} в {component} стандартное значение kubeadm: {difference.usual}'
-  - en: Reset {difference.changed-key} to the kubeadm default.
-    ru: 'Верните параметру {difference.changed-key} стандартное значение kubeadm.'
-  - en: Disable the drop-in {difference.file}
-    ru: Отключить drop-in-файл {difference.file}
-  - en: containerd restarts; containers keep running.
-    ru: containerd перезапустится; контейнеры продолжат работать.
-  - en: Remove {difference.added-flag} to restore its default.
-    ru: Удалите {difference.added-flag}, чтобы вернуть значение по умолчанию.
-  - en: Reset {difference.changed-flag} to the kubeadm default.
-    ru: 'Верните флагу {difference.changed-flag} стандартное значение kubeadm.'
-  - en: Move the drop-in to the backup directory, disabling all its settings.
-    ru: Перенесите drop-in-файл в каталог резервных копий; все его настройки перестанут действовать.
   - en: 'This kubeadm version rejects an empty KUBELET_KUBEADM_ARGS in kubeadm-flags.env'
     ru: 'Эта версия kubeadm не принимает пустой KUBELET_KUBEADM_ARGS в kubeadm-flags.env'
   - en: 'Use the latest kubeadm patch release, or add a harmless flag such as --v=0, and retry.'
