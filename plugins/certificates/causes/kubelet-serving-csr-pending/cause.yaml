@@ -11,9 +11,9 @@ impact: kubectl logs, kubectl exec and metrics fail for the pods on this node.
 diagnosis: serverTLSBootstrap is enabled, the API server's TLS handshake with the kubelet fails, and a CSR is pending.
 proof:
   all:
-    - kubelet.client-name same as certificate.pending-serving-node of any node
+    - kubelet.client-name same as certificate.pending-serving-node[*] of any node
     - kubelet.requests-serving-certificate is true
-    - kubelet.client-name same as kubelet.handshake-refused of any node
+    - kubelet.client-name same as kubelet.handshake-refused[*] of any node
 prior: 0.4
 explains: [kubelet, workloads]
 decidedBy: [kubelet.config, workloads.duties]
