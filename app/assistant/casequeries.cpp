@@ -246,7 +246,9 @@ QString describeChanges(const CaseFormatter &words)
         lines << summary.headline << summary.notCompared;
         for (const ChangeSection &section : summary.sections) {
             for (const ReportedChange &each : section.changes) {
-                lines << u"- [%1] %2: %3 (%4) %5"_s.arg(section.title, each.subject, each.values, each.place,
+                const QString role =
+                    each.cause.isEmpty() ? section.title : u"Behind the cause "_s + each.cause;
+                lines << u"- [%1] %2: %3 (%4) %5"_s.arg(role, each.subject, each.values, each.place,
                                                         each.time);
             }
         }

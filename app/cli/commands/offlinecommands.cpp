@@ -179,8 +179,8 @@ ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Termi
                     const Phrases &phrases)
 {
     const KnowledgeBase &knowledge = plugins.knowledge();
-    if (!arguments.cause.isEmpty() && !knowledge.cause(arguments.cause)
-        && !arguments.cause.startsWith(QLatin1String("derived."))) {
+    // The ID of a cause that the engine derives from an error or a change has a dot.
+    if (!arguments.cause.isEmpty() && !knowledge.cause(arguments.cause) && !arguments.cause.contains(u'.')) {
         terminal.say(QStringLiteral("gordianctl: ")
                      + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(arguments.cause));
         return ExitCode::UsageOrInternal;

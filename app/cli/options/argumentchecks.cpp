@@ -188,6 +188,9 @@ Result<void> checkOutputPaths(const Arguments &arguments)
         return usageError(
             CliText::tr("%1 is an input; specify another file for the output").arg(outputs.caseFile));
     }
+    if (!arguments.baselineFile.isEmpty() && !arguments.sourceFiles.isEmpty()) {
+        return usageError(CliText::tr("--baseline requires nodes or --cluster"));
+    }
     // --case may name any other input: that adds text to a saved case.
     QStringList written{fileIdentity(outputs.caseFile)};
     for (const QString &path : {outputs.html, outputs.json, outputs.markdown, outputs.pdf, outputs.calendar,
