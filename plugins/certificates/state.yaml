@@ -12,7 +12,7 @@ state:
   kubeconfig-servers:
     kind: file
     probe: certificates.kubeconfigs
-    unless: '(?m)^ *(?:- )?(?:certificate-\S+|client-\S+|user|name|current-context):.*'
+    unless: '(?m)^(?:\S| {1,3}\S| +(?:- )?(?:certificate-|client-|user:|name:)).*'
     perRole: true
     perNode: ['*']
     readBy:
