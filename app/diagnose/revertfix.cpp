@@ -46,15 +46,15 @@ RevertObstacle obstacleTo(const AssessedChange &change, const StateItem &item, c
     if (change.before.contains(u"withheld")) {
         return RevertObstacle::NoContent;
     }
+    const bool isProtected = tableProtecting(change.object.name, knowledge.settings());
     // The setting may have been there for years, and several may only work together.
     if (change.reference == ChangeReference::Defaults) {
-        const bool isSafe =
+        const bool isKnown =
             change.before.isEmpty() ? describesChange(item.tuning, change) : !isGlob(change.before);
-        return isSafe && isAlone ? RevertObstacle::None : RevertObstacle::Protected;
+        return isKnown && isAlone && !isProtected ? RevertObstacle::None : RevertObstacle::Protected;
     }
     // Another node's value, or an old copy's, may never have been right for this one. And hardening must not
     // be undone along with other settings.
-    const bool isProtected = tableProtecting(change.object.name, knowledge.settings());
     return (change.isSinceWorking() ? isProtected && !isAlone && change.citation.lines.isEmpty()
                                     : isProtected || change.object.in.isEmpty())
         ? RevertObstacle::Protected

@@ -9,7 +9,7 @@ state:
     readAtStart: true
     readBy: {kubelet: ['*'], static-pods: ['* staticPodPath'], coredns: ['* clusterDNS', '* clusterDomain', '* resolvConf']}
     minor: ['* logging.*', '* containerLog*', '* enableProfilingHandler', '* serializeImagePulls', '* maxParallelImagePulls']
-    tuning: ['* address', '* maxPods', '* podsPerCore', '* maxOpenFiles', '* kubeAPI*', '* *Reserved.*', '* evictionHard.*', '* evictionSoft.*']
+    tuning: ['* maxPods', '* podsPerCore', '* maxOpenFiles', '* kubeAPI*', '* *Reserved.*', '* evictionHard.*', '* evictionSoft.*']
     defaults:
       '{path.kubelet-config}':
         - 'authentication.webhook.enabled=true'
@@ -58,7 +58,7 @@ state:
     readAtStart: true
     readBy: {kubelet: ['*']}
     keep: ['*--root-dir*']
-    tuning: ['/etc/systemd/system/*.d/* Service.*']
+    tuning: ['/etc/*.d/* Service.Limit*', '/etc/*.d/* Service.TasksMax', '/etc/*.d/* Service.Memory???', '/etc/*.d/* Service.MemoryHigh', '/etc/*.d/* Service.CPUQuota']
     usual:
       '*':
         - 'Unit.Description=*'

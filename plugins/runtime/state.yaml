@@ -28,7 +28,7 @@ state:
     readAtStart: true
     readBy: {runtime: ['*']}
     keep: ['*--root*', '*--state*']
-    tuning: ['/etc/systemd/system/*.d/* Service.*']
+    tuning: ['/etc/*.d/* Service.Limit*', '/etc/*.d/* Service.TasksMax', '/etc/*.d/* Service.Memory???', '/etc/*.d/* Service.MemoryHigh', '/etc/*.d/* Service.CPUQuota']
     usual:
       '*':
         - 'Unit.Description=*'

@@ -116,6 +116,32 @@ private slots:
         QTEST(!diagnosis.causes.value(0).fixes.value(0).reverts.isEmpty(), "isOffered");
     }
 
+    void aPodNamedAfterAHardeningSettingDoesNotCiteIt()
+    {
+        Case checked = withBaseline(Logs);
+        Artifact &file = *std::ranges::find(checked.artifacts, u"kubelet.config"_s, &Artifact::probe);
+        file.output += "protectKernelDefaults: true\n";
+        file.sections.first().length = file.output.size();
+        Artifact log = file;
+        log.probe = u"kubelet.journal"_s;
+        log.sections.clear();
+        log.output.clear();
+        for (const char second : {'3', '4', '5'}) {
+            log.output += "2026-11-23T15:19:" + QByteArray(1, second)
+                + "5+0000 cp1 kubelet[7]: E1123 15:19:" + second
+                + "5.000000 7 pod_workers.go:1] \"Error syncing pod, skipping\" err=\"failed to "
+                  "\\\"CreatePodSandbox\\\" "
+                  "for \\\"protect-kernel-defaults_shop(1)\\\" with CreatePodSandboxError\"\n";
+        }
+        checked.put(log);
+        const Diagnosis diagnosis = diagnose(checked);
+        const AssessedChange *change = findIf(diagnosis.stateChanges.all, [](const AssessedChange &each) {
+            return each.object.name == u"protectKernelDefaults";
+        });
+        QVERIFY(change && change->relevance <= Relevance::Related);
+        QCOMPARE(change->citation.lines, QStringList());
+    }
+
     void theBaselineOfOtherMachinesIsIgnored()
     {
         Case checked = withBaseline(Exits);

@@ -95,7 +95,7 @@ private slots:
         QTest::addColumn<bool>("isOffered");
         const auto row = [](Fixture fixture, const char *file, const QByteArray &from, const QByteArray &to,
                             const char *named) -> QTestData & {
-            return QTest::addRow("%s %s", file, to.constData())
+            return QTest::addRow("%s %s %s", file, named, to.constData())
                 << int(fixture) << QString::fromUtf8(file) << from << to << QString::fromUtf8(named);
         };
         const auto flag = [&](Fixture fixture, const char *file, const QByteArray &added) -> QTestData & {
@@ -111,29 +111,36 @@ private slots:
         flag(Job, "manager.yaml", "--kube-api-qps=0.001") << true;
         flag(Job, "etcd.yaml", "--max-request-bytes=512") << true;
         flag(Pod, "scheduler.yaml", "--scheduler-name=batch") << true;
-        row(Job, "apiserver.yaml", "=Node,RBAC", "=RBAC", "--authorization-mode") << true;
+        row(Job, "apiserver.yaml", "=Node,RBAC", "=RBAC", "--authorization-mode") << false;
         row(Job, "apiserver.yaml", "=10.96.0.0/12", "=10.0.0.0/24", "--service-cluster-ip-range") << false;
         row(Job, "apiserver.yaml", "=X-Remote-Group", "=G", "--requestheader-group-headers") << false;
         row(Job, "manager.yaml", "=*,", "=*,-job,", "--controllers") << false;
+        row(Job, "apiserver.yaml", "privileged=true", "privileged=false", "--allow-privileged") << false;
+        row(Job, "apiserver.yaml", "port=6443", "port=8443", "--secure-port") << true;
+        row(Job, "apiserver.yaml", "    - --secure-port=6443\n", "", "--secure-port") << true;
+        row(Silent, "90-local.conf", "Environment", "TasksMax=6\nEnvironment", "Service.TasksMax") << true;
+        row(Silent, "90-local.conf", "Environment", "BindPaths=/data:/var/lib/kubelet\nEnvironment",
+            "Service.BindPaths")
+            << false;
         row(Job, "etcd.yaml", "count=10000", "count=1", "--snapshot-count") << false;
         row(Pod, "scheduler.yaml", " --kubeconfig=/etc/kubernetes/scheduler",
             " --kubeconfig=/etc/kubernetes/staging", "--kubeconfig")
-            << true;
+            << false;
         row(Rejected, "apiserver.yaml", "apiserver-kubelet-client.crt", "front-proxy-client.crt",
             "--kubelet-client-certificate")
-            << true;
+            << false;
         row(Rejected, "apiserver.yaml",
             "    - --kubelet-client-certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt\n", "",
             "--kubelet-client-certificate")
-            << true;
+            << false;
         row(Rejected, "kubelet/config.yaml", "pki/ca.crt", "other-ca/ca.crt",
             "authentication.x509.clientCAFile")
-            << true;
-        row(Rejected, "kubelet/config.yaml", "kind:", "address: 127.0.0.1\nkind:", "address") << true;
-        row(Rejected, "50-local.conf", "Limit", "PrivateMounts=yes\nLimit", "Service.PrivateMounts") << true;
+            << false;
+        row(Rejected, "kubelet/config.yaml", "kind:", "address: 127.0.0.1\nkind:", "address") << false;
+        row(Rejected, "50-local.conf", "Limit", "PrivateMounts=yes\nLimit", "Service.PrivateMounts") << false;
         row(Silent, "90-local.conf", "Environment", "PrivateNetwork=yes\nEnvironment",
             "Service.PrivateNetwork")
-            << true;
+            << false;
     }
 
     void namesTheSettingAndRevertsOnlyASafeOne()
