@@ -36,7 +36,7 @@ struct StateItem {
     QStringList fields; ///< of those objects; for a setting, the one field that holds a file
     QMap<QString, QString> copies; ///< its files are earlier versions: RE2 for their path -> the original's
     QStringList earlierOf; ///< the items whose earlier values its lines or objects have
-    bool hasTimes = false; ///< its fact says when files were modified, which is a reference and not state
+    bool hasTimes = false; ///< it only says what was modified lately, which is a reference and not state
 
     // By a glob of the file: "NAME=VALUE", with named paths. See state/defaults.h.
     QMap<QString, QStringList> defaults; ///< what the installer always writes; the value may be a glob

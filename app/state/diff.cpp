@@ -203,7 +203,7 @@ ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnap
     for (const ObjectChange &change : changesBetween(paired, after)) {
         const StateItem *item = findBy(knowledge.state(), change.item, &StateItem::id);
         const bool isExpected = isUpgrade && item && anyGlobMatches(item->upgradeChanges, change.object.name);
-        if (!item || !describesChange(item->routine, change)) {
+        if (!item || !describesChange(item->routine + item->effects, change)) {
             (isExpected ? comparison.expected : comparison.unexpected).append(change);
         }
     }

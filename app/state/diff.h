@@ -35,7 +35,7 @@ struct ClusterComparison {
     bool isCut = false; ///< a list was too long to compare in full
 };
 
-/// Without routine changes.
+/// Without routine changes, and those that failures bring about.
 ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
                                 const KnowledgeBase &knowledge);
 

@@ -68,6 +68,7 @@ private:
     void addFromCopies(const NodeState &node);
     void addFromDefaults(const NodeState &node, const ObjectGroup &modified);
     void addTimestamps(const NodeState &node);
+    void addEditedFields();
     void addAtBoot(const NodeState &node);
     bool isCompared(const NodeState &node) const;
 
@@ -254,6 +255,25 @@ void Comparer::addTimestamps(const NodeState &node)
     }
 }
 
+/// The API server records which fields were written, but not what they were before.
+void Comparer::addEditedFields()
+{
+    const ObjectGroup &edited = m_state.objects.modified;
+    for (const auto &[name, fields] : edited.values.asKeyValueRange()) {
+        if (!isCompared(m_state.objects) && !findBy(m_found.all, name, &ObjectChange::file)) {
+            const ObjectChange change{{ObjectKind::ApiField, fields, name},
+                                      name + u' ' + fields,
+                                      kPresent,
+                                      kModified,
+                                      {},
+                                      edited.item};
+            AssessedChange &added = add(m_state.objects, edited.item, change, {});
+            added.reference = ChangeReference::Timestamp;
+            added.source = m_state.objects.sources.value(edited.item).of(name);
+        }
+    }
+}
+
 void Comparer::addAtBoot(const NodeState &node)
 {
     for (const auto &[key, next] : node.atBoot.asKeyValueRange()) {
@@ -295,6 +315,7 @@ ChangeAssessment Comparer::run()
         modifiedAnywhere.values.insert(node->modified.values);
     }
     addFromDefaults(m_state.objects, modifiedAnywhere);
+    addEditedFields();
     for (const NodeState *node : nodes.mid(0, kMaxNodesWithPeers)) {
         addFromPeers(*node);
         addFromCopies(*node);

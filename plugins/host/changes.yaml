@@ -81,7 +81,7 @@ errors:
 
   change-extra-default:
     kind: change
-    title: '{object} ({node}) is {actual} in a recently modified file, which is not the default'
+    title: '{object} ({node}) has the nonstandard value {actual} in a recently modified file'
     why: *unusual
     steps: *steps
 
@@ -94,6 +94,6 @@ errors:
   change-of-time:
     kind: change
     title: '{object} ({node}) was modified just before {component} failed'
-    why: 'It is the last file that changed on the node, and the error points to it. Its earlier content, permissions and owner are not known.'
+    why: 'The component reads it, and failed soon afterward. What it was before is not known.'
     steps:
-      - text: Compare the file with a backup or with the same file on another node, and roll back the change.
+      - text: Compare it with a backup, an earlier revision or another node, and roll back the change.

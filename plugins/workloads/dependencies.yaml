@@ -98,20 +98,6 @@ errors:
       - text: 'Remove the taint, or add a toleration.'
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/']
 
-  object-edited:
-    order: 90
-    kind: dependency
-    suspected: true
-    in: [workloads.policies]
-    scope: cluster
-    line: '^\S+ (?P<object>\w+ (?P<name>\S+) edited=.*)'
-    error: '[ "]{name}[ -]'
-    title: 'An API object was edited before the failure: {object}'
-    object: {apiObject: '{object}'}
-    steps:
-      - text: Compare the object with its previous version and roll back the change.
-    sources: ['https://kubernetes.io/docs/reference/using-api/server-side-apply/']
-
   node-pod-limit:
     order: 25
     kind: dependency

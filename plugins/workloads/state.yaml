@@ -61,3 +61,14 @@ state:
   limit-ranges: {kind: apiField, probe: workloads.api-objects, object: LimitRange, fields: [spec], readBy: *admission, minor: ['*']}
   validating-webhooks: {kind: apiField, probe: workloads.add-ons, object: ValidatingWebhookConfiguration, fields: [webhooks], readBy: *admission, minor: ['*']}
   mutating-webhooks: {kind: apiField, probe: workloads.add-ons, object: MutatingWebhookConfiguration, fields: [webhooks], readBy: *admission, minor: ['*']}
+  # The fields of system objects that managedFields shows to have been written in the last 15 minutes.
+  edited-objects:
+    kind: apiField
+    probe: workloads.policies
+    pattern: '^\S+Z (\w+ \S+) edited=(.+)'
+    times: true
+    clusterWide: true
+    readBy:
+      coredns: ['* kube-system/coredns *']
+      kube-proxy: ['* kube-system/kube-proxy *']
+      cni: ['*/calico-* *', '*/kube-flannel* *', '*/cilium* *']

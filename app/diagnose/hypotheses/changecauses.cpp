@@ -3,6 +3,7 @@
 
 #include "diagnose/hypotheses/changecauses.h"
 
+#include "core/fixing/confinement.h"
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "diagnose/fixes.h"
@@ -53,8 +54,13 @@ bool pointsTo(const CauseVerdict &cause, const AssessedChange &change)
         name == object.name || name.endsWith(u'.' + object.name) || name.endsWith(u' ' + object.name);
     const bool isSameFile = object.in == change.object.in || !object.in.startsWith(u'/');
     const auto isItsLine = [&](const Evidence &each) {
+        if (change.node.isEmpty()) { // the pods of "Deployment kube-system/coredns"
+            return change.reference == ChangeReference::Timestamp
+                && !change.object.in.startsWith(u"ConfigMap")
+                && each.lines.join(u'\n').contains(change.object.in.section(u' ', 1) + u'-');
+        }
         return change.reference == ChangeReference::Baseline && !change.after.isEmpty()
-            && !change.node.isEmpty() && each.source == change.source;
+            && each.source == change.source;
     };
     return (!object.name.isEmpty() && isSameName && isSameFile
             && (!change.node.isEmpty() || object.in == change.object.in))
@@ -78,18 +84,19 @@ Changed likelyAmong(const Suspect &suspect)
 /// What a cause says about its object.
 QString wordsOf(const CauseVerdict &cause, const Suspect &suspect, const FactStore &facts)
 {
-    QStringList words{cause.fault.object.name, cause.fault.actual, cause.fault.error};
-    words += cause.fault.object.in.startsWith(u'/') ? QStringList() : QStringList{cause.fault.object.in};
     // A tenant must not be able to direct a revert on a node.
-    const bool isTrusted = suspect.first().node.isEmpty()
-        || std::ranges::none_of(cause.proof,
-                                [&](const Evidence &each) { return facts.isTenantText(each.source); });
-    QMap<QString, QString> values = cause.sentence.values;
-    values.remove(u"node"_s); // where it is, and not what
-    words << cause.fault.related
-          << (isTrusted && facts.knowledge().cause(cause.id)
-                  ? values.values() << cause.sentence.byLanguage.value(u"en"_s)
-                  : QStringList());
+    const auto isOfTenant = [&](const Evidence &each) { return facts.isTenantText(each.source); };
+    if (!suspect.first().node.isEmpty() && std::ranges::any_of(cause.proof, isOfTenant)) {
+        return {};
+    }
+    const Fault &fault = cause.fault;
+    QStringList words{fault.object.name, fault.actual, fault.error, fault.related};
+    words += fault.object.in.startsWith(u'/') ? QStringList() : QStringList{fault.object.in};
+    if (facts.knowledge().cause(cause.id)) {
+        QMap<QString, QString> values = cause.sentence.values;
+        values.remove(u"node"_s); // where it is, and not what
+        words << values.values() << cause.sentence.byLanguage.value(u"en"_s);
+    }
     return words.join(u' ');
 }
 
@@ -107,13 +114,16 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
     const QString words = wordsOf(cause, suspect, facts);
     // An ordinary word will do for an edit that is suspected anyway.
-    const bool isSuspicious = suspect.isSinceWorking() && !suspect.seemsHarmless;
+    const bool isSuspicious = suspect.isEdit() && !suspect.seemsHarmless;
     const Mention enough = isSuspicious && !suspect.isReplacement() ? Mention::Weak : Mention::Strong;
     Changed found = suspect.changes;
     found.removeIf([&](const AssessedChange *each) {
         const bool isNamed =
             mentionOf(*each, words) >= enough || (isSuspicious && namesContentOf(*each, words));
-        return !pointsTo(cause, *each) && !(isLinked && isNamed);
+        // The log of a running component has the names of pods.
+        const bool isAtRisk =
+            !suspect.isReaderDown() && tableProtecting(each->object.name, facts.knowledge().settings());
+        return !pointsTo(cause, *each) && !(isLinked && isNamed && !isAtRisk);
     });
     const bool isItsFile = !first.file().isEmpty()
         && (fault.object.name == first.file()
@@ -123,7 +133,8 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     const bool isItsEdit = isLinked && !suspect.seemsHarmless && suspect.isReaderDown()
         && (cause.confidence == Confidence::Likely
                 ? suspect.isOnlyWhereReaderFails || !suspect.isSinceWorking()
-                : suspect.mention == Mention::Strong || !suspect.isSinceWorking());
+                : suspect.mention == Mention::Strong
+                    || (suspect.isRecentEdit && !facts.knowledge().cause(cause.id)));
     if (suspect.isEdit() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
         for (AssessedChange *each : likelyAmong(suspect)) {
             found += found.contains(each) ? Changed() : Changed{each};
@@ -208,7 +219,7 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
     verdict.confidence = Confidence::Likely;
     verdict.fault = {change.object,
                      change.after.isEmpty() ? QString(kMissing) : change.after,
-                     change.before.isEmpty() ? QString(kMissing) : change.before,
+                     change.before,
                      change.referenceName,
                      {},
                      {}};
@@ -217,7 +228,8 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
         verdict.fault.related = settingsIn(others);
     }
     const auto fill = [&](LocalizedText text) {
-        for (QString &sentence : text.byLanguage) {
+        for (const auto &[language, sentence] : text.byLanguage.asKeyValueRange()) {
+            sentence.replace(u"{component}"_s, knowledge.component(verdict.component)->name.in(language));
             sentence = change.node.isEmpty() ? sentence.remove(u" ({node})"_s) : sentence;
         }
         text.values = {{u"object"_s, change.label},
@@ -226,7 +238,6 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
                        {u"expected"_s, change.before},
                        {u"related"_s, change.referenceName},
                        {u"count"_s, QString::number(changes.size())},
-                       {u"component"_s, knowledge.component(verdict.component)->name.in({})},
                        {u"node"_s, m_eval.textRenderer().nodeName(change.node)}};
         return text;
     };

@@ -3,6 +3,7 @@
 
 #include "diagnose/hypotheses/changesuspects.h"
 
+#include "core/fixing/confinement.h"
 #include "core/lists.h"
 #include "core/text/linetime.h"
 #include "core/utc.h"
@@ -169,7 +170,7 @@ QStringList SuspectFinder::readersOf(const AssessedChange &change, const StateIt
 {
     QStringList readers = item.readBy.keys();
     readers.removeIf([&](const QString &each) { return !describesChange(item.readBy.value(each), change); });
-    if (!item.hasTimes || m_failures.isEmpty() || ageOf(change) > kDaySeconds) {
+    if (!item.hasTimes || change.node.isEmpty() || m_failures.isEmpty() || ageOf(change) > kDaySeconds) {
         return readers;
     }
     QStringList referring;
@@ -241,7 +242,8 @@ const QVector<Message> &SuspectFinder::newErrorsOf(const QString &node, const QS
         if (line->record.severity >= LogRecord::Severity::Error
             && !known.contains(messageKindOf(line->text))) {
             known.append(messageKindOf(line->text));
-            errors.append({line->record.message, line->source});
+            errors.append(
+                {line->record.message, line->source, {}, line->record.severity > LogRecord::Severity::Error});
         }
     }
     return errors;
@@ -263,23 +265,28 @@ Message SuspectFinder::messageOf(const Symptom &symptom) const
 Mention SuspectFinder::mentionIn(const Message &message, const AssessedChange &change) const
 {
     const QString key = change.object.name.section(u'.', -1);
-    const QStringList forms = change.object.in.isEmpty()
-        ? QStringList{change.object.name}
-        : QStringList{key + u'=' + change.after, key + QLatin1String(": ") + change.after,
-                      key + QLatin1String(" = ") + change.after};
+    const QStringList forms{key + u'=' + change.after, key + QLatin1String(": ") + change.after,
+                            key + QLatin1String(" = ") + change.after};
     const bool isAbout = std::ranges::any_of(message.about, [&](const QString &pattern) {
         return std::ranges::any_of(forms,
                                    [&](const QString &each) { return m_catalog.matches(pattern, each); });
     });
-    return isAbout && !change.file().isEmpty() && !change.node.isEmpty()
-            && (message.isFatal || change.reference != ChangeReference::Timestamp)
-        ? Mention::Strong
-        : mentionOf(change, message.text);
+    if (isAbout && !change.node.isEmpty() && !change.object.in.isEmpty()) {
+        return Mention::Strong;
+    }
+    // A tenant chooses the names in many errors, but not in one with which a component exits.
+    const bool isProtected =
+        !change.node.isEmpty() && tableProtecting(change.object.name, facts().knowledge().settings());
+    return isProtected && !message.isFatal ? Mention::None : mentionOf(change, message.text);
 }
 
 bool SuspectFinder::isRecentEdit(const Suspect &suspect) const
 {
     const AssessedChange &change = suspect.first();
+    if (suspect.item->hasTimes && change.node.isEmpty()) {
+        // The field is known, and only the last minutes are listed. A path fails for too many other reasons.
+        return !std::ranges::all_of(suspect.direct, &Symptom::isPath);
+    }
     if (suspect.isSinceWorking() || !change.modified.isValid()) {
         return false;
     }
@@ -290,8 +297,7 @@ bool SuspectFinder::isRecentEdit(const Suspect &suspect) const
         const auto settings = std::ranges::count_if(suspect.changes, [](const AssessedChange *each) {
             return !each->object.name.contains(u".volume");
         });
-        return (isCited || settings <= kFewDifferences)
-            && age < (isCited || !suspect.direct.isEmpty() ? kDaySeconds : kHourSeconds);
+        return isCited ? age < kDaySeconds : settings <= kFewDifferences && age < kHourSeconds;
     }
     // The age of a file alone supports nothing: it is as likely to be that of a fix.
     constexpr qint64 kSameEditSeconds = 15;

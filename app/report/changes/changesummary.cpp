@@ -214,7 +214,7 @@ QString describeValues(const ObjectChange &change, const Phrases &phrases)
             : value == kInvalid ? phrases.say(QT_TRANSLATE_NOOP("report", "invalid"))
                                 : value;
     };
-    if (change.object.kind == ObjectKind::File && change.after == kModified) {
+    if (change.before == kPresent && change.after == kModified) {
         return phrases.say(QT_TRANSLATE_NOOP("report", "modified; the earlier content is not known"));
     }
     if (change.before + change.after == kPresent) {

@@ -1271,6 +1271,6 @@ texts:
   - en: 'The component restarts. Its credentials stay as they are.'
     ru: 'Компонент перезапустится. Его учётные данные не изменятся.'
   - en: 'Restore the address of the API server.'
-    ru: 'Восстановить адрес API-сервера.'
+    ru: 'Восстановите адрес API-сервера.'
   - en: 'Restart the component.'
-    ru: 'Перезапустить компонент.'
+    ru: 'Перезапустите компонент.'

@@ -2250,6 +2250,6 @@ texts:
   - en: 'Revert the change to {object.file}'
     ru: 'Отменить изменение в {object.file}'
   - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отменить изменение в {object.file}, сохранив остальные настройки.'
+    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'New pods use the earlier configuration; running pods keep theirs.'
     ru: 'Новые поды получат прежнюю конфигурацию; у работающих она не изменится.'

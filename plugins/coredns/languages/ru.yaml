@@ -289,7 +289,7 @@ texts:
   - en: 'Revert the change to the Corefile'
     ru: 'Отменить изменение в Corefile'
   - en: 'Undo the change, and keep the other settings.'
-    ru: 'Отменить изменение, сохранив остальные настройки.'
+    ru: 'Отмените изменение, сохранив остальные настройки.'
   - en: 'the CoreDNS pods are ready'
     ru: 'поды CoreDNS готовы'
   - en: 'CoreDNS waited for the API when it started, and now resolves cluster names'

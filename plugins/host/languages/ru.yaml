@@ -2595,8 +2595,6 @@ texts:
     ru: Сбой операции с cgroup
   - en: An Ansible task failed
     ru: Задача Ansible завершилась с ошибкой
-  - en: Compare the file with a backup or with the same file on another node, and roll back the change.
-    ru: Сравните файл с резервной копией или файлом на другом узле и откатите изменение.
   - en: A firewall rule on {node} blocks or redirects the connection
     ru: Правило файрвола на {node} блокирует или перенаправляет соединение
   - en: 'The firewall rule is not managed by Kubernetes. It matches the unreachable address or port, or refers to an IP set.'
@@ -2727,11 +2725,11 @@ texts:
   - en: 'An edit has made {name} ({node}) invalid'
     ru: 'После правки файл {name} ({node}) некорректен'
   - en: '{object} ({node}) is {actual}, but {related} has {expected}'
-    ru: '{object} ({node}) имеет значение {actual}, а в {related} — {expected}'
+    ru: '{object} ({node}) имеет значение {actual}, а у {related} — {expected}'
   - en: '{object} ({node}) is {actual}, but {related} does not have it'
-    ru: '{object} ({node}) имеет значение {actual}, а в {related} этого нет'
+    ru: '{object} ({node}) имеет значение {actual}, а у {related} этого нет'
   - en: '{object} ({node}) is missing, but {related} has {expected}'
-    ru: '{object} ({node}) отсутствует, а в {related} — {expected}'
+    ru: '{object} ({node}) отсутствует, а у {related} — {expected}'
   - en: 'It affects {component}, which fails or is needed by what fails. The earlier state is known to have worked. Timing alone proves nothing: the cause is confirmed only if undoing the change helps.'
     ru: 'Это влияет на {component}: он не работает сам или нужен тому, что не работает. В прежнем состоянии всё работало. Совпадение по времени ничего не доказывает: причина подтвердится, только если отмена изменения поможет.'
   - en: 'It affects {component}, which fails or is needed by what fails. Nodes and old copies also differ for harmless reasons, so check that the difference is not intended.'
@@ -2749,12 +2747,12 @@ texts:
   - en: 'Errors of all services since the boot'
     ru: 'Ошибки всех служб с момента загрузки'
   - en: '{object} ({node}) exists, but {related} does not have it'
-    ru: '{object} ({node}) существует, а в {related} этого нет'
+    ru: '{object} ({node}) существует, а у {related} этого нет'
   - en: '{object} ({node}) is missing, but {related} has it'
-    ru: '{object} ({node}) отсутствует, а в {related} есть'
+    ru: '{object} ({node}) отсутствует, а у {related} есть'
   - en: '{object} ({node}) is {actual} in a recently modified file, but the default is {expected}'
     ru: '{object} ({node}) в недавно изменённом файле имеет значение {actual}, а по умолчанию — {expected}'
-  - en: '{object} ({node}) is {actual} in a recently modified file, which is not the default'
+  - en: '{object} ({node}) has the nonstandard value {actual} in a recently modified file'
     ru: '{object} ({node}) в недавно изменённом файле имеет нестандартное значение {actual}'
   - en: '{object} ({node}) is missing from a recently modified file, but the default is {expected}'
     ru: '{object} ({node}) отсутствует в недавно изменённом файле, а по умолчанию — {expected}'
@@ -2762,5 +2760,7 @@ texts:
     ru: 'Это влияет на {component}: он неисправен или нужен тому, что неисправно. Прежнее содержимое файла неизвестно, поэтому проверьте, новая ли это настройка.'
   - en: '{object} ({node}) was modified just before {component} failed'
     ru: '{object} ({node}) изменён незадолго до сбоя {component}'
-  - en: 'It is the last file that changed on the node, and the error points to it. Its earlier content, permissions and owner are not known.'
-    ru: 'Это последний изменённый файл на узле, и ошибка указывает на него. Его прежние содержимое, права и владелец неизвестны.'
+  - en: 'The component reads it, and failed soon afterward. What it was before is not known.'
+    ru: 'Компонент читает это, и вскоре после изменения произошёл сбой. Прежнее состояние неизвестно.'
+  - en: 'Compare it with a backup, an earlier revision or another node, and roll back the change.'
+    ru: 'Сравните с резервной копией, прежней ревизией или другим узлом и откатите изменение.'

@@ -1864,4 +1864,4 @@ texts:
   - en: 'Revert the change to {object.file}'
     ru: 'Отменить изменение в {object.file}'
   - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отменить изменение в {object.file}, сохранив остальные настройки.'
+    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'

@@ -445,6 +445,6 @@ texts:
   - en: 'all kube-proxy pods are ready, and do not restart'
     ru: 'все поды kube-proxy готовы и не перезапускаются'
   - en: 'Undo the change, and keep the other settings.'
-    ru: 'Отменить изменение, сохранив остальные настройки.'
+    ru: 'Отмените изменение, сохранив остальные настройки.'
   - en: 'Revert the change to the kube-proxy ConfigMap'
     ru: 'Отменить изменение в ConfigMap kube-proxy'

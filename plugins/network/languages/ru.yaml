@@ -2766,7 +2766,7 @@ texts:
   - en: 'Revert the change to {object.file}'
     ru: 'Отменить изменение в {object.file}'
   - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отменить изменение в {object.file}, сохранив остальные настройки.'
+    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'Whatever made the change may make it again, at the latest at the next boot. Undo it in that script or configuration too.'
     ru: 'То, что внесло изменение, может внести его снова — самое позднее при следующей загрузке. Отмените его и в том скрипте или конфигурации.'
   - en: 'Running pods keep their own copies of the file.'

@@ -587,6 +587,6 @@ texts:
   - en: 'Revert the change to {object.file}'
     ru: 'Отменить изменение в {object.file}'
   - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отменить изменение в {object.file}, сохранив остальные настройки.'
+    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'The kubelet recreates the static pod. If the kubeadm-config ConfigMap has the change too, undo it there before the next upgrade.'
     ru: 'kubelet пересоздаёт статический под. Если это изменение есть и в ConfigMap kubeadm-config, отмените его там до следующего обновления.'

@@ -383,8 +383,6 @@ texts:
     ru: 'Taint узла мешает разместить под: {object}'
   - en: Remove the taint, or add a toleration.
     ru: Снимите taint или добавьте toleration.
-  - en: 'An API object was edited before the failure: {object}'
-    ru: 'Перед сбоем был изменён объект API: {object}'
   - en: Compare the object with its previous version and roll back the change.
     ru: Сравните объект с предыдущей версией и откатите изменение.
   - en: 'kubelet pod limit on {node} is too low: {object}'
@@ -1315,7 +1313,7 @@ texts:
   - en: 'A change to a pod template replaces the pods, one after another.'
     ru: 'Изменение шаблона пода заменяет поды один за другим.'
   - en: 'Restore the earlier value of the field.'
-    ru: 'Восстановить прежнее значение поля.'
+    ru: 'Восстановите прежнее значение поля.'
   - en: 'Connections through the Service may be reset.'
     ru: 'Соединения через Service могут быть сброшены.'
   - en: 'the Service has ready endpoints'
