@@ -100,6 +100,38 @@ QString wordsOf(const CauseVerdict &cause, const Suspect &suspect, const FactSto
     return words.join(u' ');
 }
 
+/// Whether the words of a cause with the same symptoms name the change.
+bool isNamedIn(const QString &words, const AssessedChange &change, const Suspect &suspect,
+               const FactStore &facts)
+{
+    // The log of a running component has the names of pods.
+    if (!suspect.isReaderDown() && tableProtecting(change.object.name, facts.knowledge().settings())) {
+        return false;
+    }
+    // An ordinary word will do for an edit that is suspected anyway.
+    const bool isSuspicious = suspect.isEdit() && !suspect.seemsHarmless;
+    const Mention enough = isSuspicious && !suspect.isReplacement() ? Mention::Weak : Mention::Strong;
+    return mentionOf(change, words) >= enough || (isSuspicious && namesContentOf(change, words));
+}
+
+bool isAboutItsFile(const CauseVerdict &cause, const Suspect &suspect)
+{
+    const QString file = suspect.first().file();
+    const bool anySettingCounts =
+        suspect.first().node.isEmpty() || (suspect.isRecentEdit && !suspect.seemsHarmless);
+    return !file.isEmpty()
+        && (cause.fault.object.name == file || (anySettingCounts && cause.fault.object.in == file));
+}
+
+/// The cause may only have read the error of a component that went down after an edit of its configuration.
+bool followsFromEdit(const CauseVerdict &cause, const Suspect &suspect, bool isKnown)
+{
+    return !suspect.seemsHarmless && suspect.isReaderDown()
+        && (cause.confidence == Confidence::Likely
+                ? suspect.isOnlyWhereReaderFails || !suspect.isSinceWorking()
+                : suspect.mention == Mention::Strong || (suspect.isRecentEdit && !isKnown));
+}
+
 /// The changes that `cause` itself is about; empty if there are none.
 Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const FactStore &facts)
 {
@@ -107,45 +139,33 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
     if (!first.node.isEmpty() && !cause.node.isEmpty() && cause.node != first.node) {
         return {};
     }
-    const Fault &fault = cause.fault;
+    const bool isKnown = facts.knowledge().cause(cause.id);
     // A change that the error names says more than a guess from the same error, and takes its place.
-    const bool isGuess = !facts.knowledge().cause(cause.id) && cause.confidence != Confidence::Confirmed
-        && suspect.isEdit() && first.reference != ChangeReference::Timestamp;
+    const bool isGuess = !isKnown && cause.confidence != Confidence::Confirmed && suspect.isEdit()
+        && first.reference != ChangeReference::Timestamp;
     const bool isLinked = !isGuess && sharesSymptom(cause, suspect.explained);
     const QString words = wordsOf(cause, suspect, facts);
-    // An ordinary word will do for an edit that is suspected anyway.
-    const bool isSuspicious = suspect.isEdit() && !suspect.seemsHarmless;
-    const Mention enough = isSuspicious && !suspect.isReplacement() ? Mention::Weak : Mention::Strong;
     Changed found = suspect.changes;
     found.removeIf([&](const AssessedChange *each) {
-        const bool isNamed =
-            mentionOf(*each, words) >= enough || (isSuspicious && namesContentOf(*each, words));
-        // The log of a running component has the names of pods.
-        const bool isAtRisk =
-            !suspect.isReaderDown() && tableProtecting(each->object.name, facts.knowledge().settings());
-        return !pointsTo(cause, *each) && !(isLinked && isNamed && !isAtRisk);
+        return !pointsTo(cause, *each) && !(isLinked && isNamedIn(words, *each, suspect, facts));
     });
-    const bool isItsFile = !first.file().isEmpty()
-        && (fault.object.name == first.file()
-            || ((first.node.isEmpty() || (suspect.isRecentEdit && !suspect.seemsHarmless))
-                && fault.object.in == first.file()));
-    // A rule has only read the error of a component that went down after an edit of its own configuration.
-    const bool isItsEdit = isLinked && !suspect.seemsHarmless && suspect.isReaderDown()
-        && (cause.confidence == Confidence::Likely
-                ? suspect.isOnlyWhereReaderFails || !suspect.isSinceWorking()
-                : suspect.mention == Mention::Strong
-                    || (suspect.isRecentEdit && !facts.knowledge().cause(cause.id)));
-    if (suspect.isEdit() && (found.isEmpty() ? isItsFile || isItsEdit : suspect.isReplacement())) {
-        for (AssessedChange *each : likelyAmong(suspect)) {
-            found += found.contains(each) ? Changed() : Changed{each};
-        }
+    const bool isWholeEdit = found.isEmpty()
+        ? isAboutItsFile(cause, suspect) || (isLinked && followsFromEdit(cause, suspect, isKnown))
+        : suspect.isReplacement();
+    for (AssessedChange *each : suspect.isEdit() && isWholeEdit ? likelyAmong(suspect) : Changed()) {
+        found += found.contains(each) ? Changed() : Changed{each};
     }
     return found;
 }
 
 /// "NAME = VALUE; NAME missing [FILE]"
-QString settingsIn(const Changed &changes)
+QString settingsIn(Changed changes)
 {
+    // A volume and its mount repeat the path of the flag that needs them.
+    const auto isVolume = [](const AssessedChange *each) { return each->object.name.contains(u".volume"); };
+    if (!std::ranges::all_of(changes, isVolume)) {
+        changes.removeIf(isVolume);
+    }
     const QStringList settings = mapped(changes.mid(0, kFewDifferences), [](const AssessedChange *each) {
         return each->after.isEmpty() ? QString(each->object.name + u' ' + kMissing)
             : each->after == kPresent || each->after == kModified
@@ -200,6 +220,8 @@ private:
     void attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const;
     void attachBest(CauseVerdict &cause, const QVector<Suspect> &suspects) const;
     bool outweighs(const Suspect &suspect, const CauseVerdict &cause) const;
+    bool isCredible(const Suspect &suspect) const;
+    bool accountsFor(const Suspect &suspect, const Symptom &symptom, bool isOnlyAnswer) const;
     bool deservesCause(const Suspect &suspect) const;
     void state(const Suspect &suspect);
 
@@ -319,23 +341,49 @@ bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) 
         && (isCited || (!isKnown(cause) && !suspect.direct.isEmpty()));
 }
 
-bool ChangeCauses::deservesCause(const Suspect &suspect) const
+/// Whether its reference and its citation are enough to blame it at all.
+bool ChangeCauses::isCredible(const Suspect &suspect) const
+{
+    const ChangeReference reference = suspect.first().reference;
+    if (reference == ChangeReference::Timestamp) {
+        return suspect.isRecentEdit && std::ranges::none_of(m_causes, isStatedCause);
+    }
+    if (reference == ChangeReference::Defaults && !suspect.isRecentEdit) {
+        return false;
+    }
+    // Nodes differ from each other, and from old copies, for many harmless reasons.
+    const bool isOddOne = reference == ChangeReference::Peers && suspect.isReaderDown()
+        && suspect.changes.size() <= kFewDifferences;
+    return suspect.mention == Mention::Strong || (!suspect.seemsHarmless && (suspect.isEdit() || isOddOne));
+}
+
+/// `isOnlyAnswer`: no other cause would remain beside it.
+bool ChangeCauses::accountsFor(const Suspect &suspect, const Symptom &symptom, bool isOnlyAnswer) const
 {
     const bool isCited = suspect.mention == Mention::Strong;
+    const bool isOfTenant = m_eval.facts().knowledge().component(symptom.finding.component)->tenant;
+    const bool followsEdit = suspect.isRecentEdit && !symptom.isPath;
+    if (suspect.direct.contains(&symptom)) {
+        return isOnlyAnswer || followsEdit || isCited || symptom.check || isOfTenant;
+    }
+    // While the reader works and no error names the change, a line in another log is too little. So is a
+    // network path that fails, or a component that gives a reason of its own.
+    const auto givesReason = [&](const Symptom *each) {
+        return each->vertex() == symptom.vertex() && each->error && !each->error->isSymptom();
+    };
+    const bool isOutage = !isOfTenant && symptom.check && !symptom.isPath
+        && !m_eval.facts().isLog(symptom.finding.evidence.value(0).source.probe)
+        && std::ranges::none_of(suspect.explained, givesReason);
+    return !m_impact.isSecondary(symptom) && (followsEdit || (isOnlyAnswer && (isCited || isOutage)));
+}
+
+bool ChangeCauses::deservesCause(const Suspect &suspect) const
+{
+    if (!isCredible(suspect)) {
+        return false;
+    }
+    const bool isCited = suspect.mention == Mention::Strong;
     const bool isOwn = suspect.isReaderDown();
-    // Nodes differ from each other, and from old copies, for many harmless reasons.
-    const bool isOddOne = suspect.first().reference == ChangeReference::Peers && isOwn
-        && suspect.changes.size() <= kFewDifferences;
-    const ChangeReference reference = suspect.first().reference;
-    const bool isOnlyRecent =
-        reference == ChangeReference::Timestamp || reference == ChangeReference::Defaults;
-    if ((isOnlyRecent && !suspect.isRecentEdit)
-        || (reference == ChangeReference::Timestamp && std::ranges::any_of(m_causes, isStatedCause))) {
-        return false;
-    }
-    if (!isCited && (suspect.seemsHarmless || (!suspect.isEdit() && !isOddOne))) {
-        return false;
-    }
     const auto stands = [&](const CauseVerdict &each) {
         return isStatedCause(each) && !outweighs(suspect, each);
     };
@@ -355,23 +403,10 @@ bool ChangeCauses::deservesCause(const Suspect &suspect) const
     const bool isOnlyAnswer = std::ranges::none_of(m_causes, stands);
     return std::ranges::any_of(suspect.explained, [&](const Symptom *symptom) {
         const bool isDirect = suspect.direct.contains(symptom);
-        const bool isOfTenant = m_eval.facts().knowledge().component(symptom->finding.component)->tenant;
         const auto explainsIt = [&](const CauseVerdict &each) {
             return stands(each) && !(isTwin(each) && isDirect) && each.explains.contains(symptom->id());
         };
-        // While the reader works and no error names the change, a line in another log is too little. So is
-        // a network path that fails, or a component that gives a reason of its own.
-        const auto givesReason = [&](const Symptom *each) {
-            return each->vertex() == symptom->vertex() && each->error && !each->error->isSymptom();
-        };
-        const bool isOutage = !isOfTenant && symptom->check && !symptom->isPath
-            && !m_eval.facts().isLog(symptom->finding.evidence.value(0).source.probe)
-            && std::ranges::none_of(suspect.explained, givesReason);
-        const bool followsEdit = suspect.isRecentEdit && !symptom->isPath;
-        return (isDirect || !m_impact.isSecondary(*symptom))
-            && (isCited || isDirect || isOutage || followsEdit)
-            && (isOnlyAnswer || followsEdit || (isDirect && (isCited || symptom->check || isOfTenant)))
-            && std::ranges::none_of(m_causes, explainsIt);
+        return accountsFor(suspect, *symptom, isOnlyAnswer) && std::ranges::none_of(m_causes, explainsIt);
     });
 }
 
