@@ -120,7 +120,8 @@ void Narrator::addChange(const CauseVerdict &verdict, ReportedCause &cause) cons
 {
     const AssessedChange *change =
         findBy(diagnosis().stateChanges.all, verdict.changes.value(0), &AssessedChange::id);
-    if (!change) {
+    // The fault itself lists what stands out in a file that has no earlier version.
+    if (!change || (!change->isSinceWorking() && change->referenceName.isEmpty())) {
         return;
     }
     QString text = QStringLiteral("%1: %2").arg(change->label, describeValues(*change, m_words.phrases()));
