@@ -9,11 +9,11 @@
 #include "core/case.h"
 #include "core/diagnosis.h"
 #include "core/result.h"
-#include "state/results.h"
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
 #include "pluginhost/pluginhost.h"
 #include "session/pendingquestions.h"
+#include "state/results.h"
 
 #include <QObject>
 

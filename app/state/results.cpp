@@ -40,7 +40,8 @@ Changes changesBetween(const Diagnosis &before, const Diagnosis &after, const La
     };
     Changes changes;
     for (const CauseVerdict &cause : before.causes) {
-        if (std::ranges::none_of(after.causes, [&](const CauseVerdict &each) { return isSame(cause, each); })) {
+        if (std::ranges::none_of(after.causes,
+                                 [&](const CauseVerdict &each) { return isSame(cause, each); })) {
             const bool isGone = isEvaluated(after, ids.value(cause.node, cause.node), cause.component);
             (isGone ? changes.gone : changes.undetermined).append(changeOf(cause));
         }
@@ -104,7 +105,8 @@ QVector<HealthChange> nodeHealthBetween(const ClusterSnapshot &before, const Clu
     for (const NodeSnapshot &node : after.nodes) {
         const NodeSnapshot *earlier = findBy(before.nodes, node.id, &NodeSnapshot::id);
         if (earlier && earlier->health != node.health) {
-            changes.append({{}, node.id, {}, {{{QStringLiteral("en"), node.name}}, {}}, earlier->health, node.health});
+            changes.append(
+                {{}, node.id, {}, {{{QStringLiteral("en"), node.name}}, {}}, earlier->health, node.health});
         }
     }
     return changes;

@@ -5,8 +5,8 @@
 // Cluster changes since the previous diagnosis, shown below the verdict until closed or another diagnosis
 // starts. Owned by the page; GUI thread.
 
-#include "state/results.h"
 #include "findings/findingsnames.h"
+#include "state/results.h"
 
 #include <QFrame>
 

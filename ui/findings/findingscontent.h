@@ -4,9 +4,9 @@
 
 // Content of the findings page. Plain values with shared data: cheap to copy; any thread.
 
-#include "state/results.h"
 #include "findings/findingsnames.h"
 #include "report/summary/narrative.h"
+#include "state/results.h"
 
 #include <QSet>
 

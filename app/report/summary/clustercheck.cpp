@@ -183,8 +183,9 @@ QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCh
         forEachCheckLanguage([&](const Phrases &phrases) {
             setCheckText(change.subject, phrases,
                          phrases.say(QT_TRANSLATE_NOOP("report", "Health of %1")).arg(node.name.in({})));
-            setCheckText(change.detail, phrases,
-                         QStringLiteral("%1 → %2").arg(phrases.health(node.before), phrases.health(node.after)));
+            setCheckText(
+                change.detail, phrases,
+                QStringLiteral("%1 → %2").arg(phrases.health(node.before), phrases.health(node.after)));
         });
     }
     if (changes.isEmpty() && before.summary != after.summary) {
