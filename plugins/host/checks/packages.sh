@@ -27,7 +27,7 @@ rows upgraded "$(awk -v w=" $w " '
   END { for (i = k > 12 ? k - 11 : 1; i <= k; i++) if (at[i] > NR - 4000) print said[i] }' \
   "$ROOT/var/log/dpkg.log" 2>/dev/null)"
 section rpm-upgrades
-# dnf logs the new version as "Upgrade:", and then the old one as "Upgraded:". Both are NAME-[EPOCH:]VERSION-RELEASE.ARCH.
+# dnf logs the new version as "Upgrade:", then the old one as "Upgraded:". Both are NAME-[EPOCH:]VERSION-RELEASE.ARCH.
 [ ! -r "$ROOT/var/log/dnf.rpm.log" ] || rows upgraded "$(awk -v w=" $w " '
   $3 ~ /^(Up|Down)graded?:$/ && match($4, /-[^-]+-[^-]+$/) && index(w, " " (n = substr($4, 1, RSTART - 1)) " ") {
     version = substr($4, RSTART + 1); sub(/^[0-9]+:/, "", version); sub(/\.[^.]+$/, "", version); sub(/T/, " ", $1)
