@@ -7,6 +7,7 @@
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/fixes.h"
+#include "diagnose/hypotheses/changesuspects.h"
 #include "state/apifields.h"
 #include "state/configfile.h"
 #include "state/diff.h"
@@ -166,11 +167,7 @@ QVector<Fix> revertFixes(RuleEvaluator &eval, const CauseVerdict &cause, const S
                          const QVector<AssessedChange *> &changes)
 {
     const bool isOutdated = isFromBeforeUpgrade(*changes.first(), item, eval.facts());
-    // A new flag often comes with a volume for its file.
-    const bool isAlone =
-        std::ranges::count_if(
-            changes, [](const AssessedChange *each) { return !each->object.name.contains(u".volume"); })
-        <= 1;
+    const bool isAlone = std::ranges::count_if(changes, std::not_fn(isVolumeChange)) <= 1;
     Changed reverted;
     for (AssessedChange *each : changes) {
         each->obstacle = isOutdated ? RevertObstacle::Irreversible

@@ -161,10 +161,8 @@ Changed changesBehind(const CauseVerdict &cause, const Suspect &suspect, const F
 /// "NAME = VALUE; NAME missing [FILE]"
 QString settingsIn(Changed changes)
 {
-    // A volume and its mount repeat the path of the flag that needs them.
-    const auto isVolume = [](const AssessedChange *each) { return each->object.name.contains(u".volume"); };
-    if (!std::ranges::all_of(changes, isVolume)) {
-        changes.removeIf(isVolume);
+    if (!std::ranges::all_of(changes, isVolumeChange)) {
+        changes.removeIf(isVolumeChange);
     }
     const QStringList settings = mapped(changes.mid(0, kFewDifferences), [](const AssessedChange *each) {
         return each->after.isEmpty() ? QString(each->object.name + u' ' + kMissing)

@@ -293,10 +293,7 @@ bool SuspectFinder::isRecentEdit(const Suspect &suspect) const
     const qint64 age = ageOf(change);
     const bool isCited = suspect.mention == Mention::Strong;
     if (change.reference != ChangeReference::Timestamp) {
-        // A new flag often comes with a volume for its file.
-        const auto settings = std::ranges::count_if(suspect.changes, [](const AssessedChange *each) {
-            return !each->object.name.contains(u".volume");
-        });
+        const auto settings = std::ranges::count_if(suspect.changes, std::not_fn(isVolumeChange));
         return isCited ? age < kDaySeconds : settings <= kFewDifferences && age < kHourSeconds;
     }
     // The age of a file alone supports nothing: it is as likely to be that of a fix.

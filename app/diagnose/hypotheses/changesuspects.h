@@ -15,6 +15,12 @@ namespace gordian {
 /// So many differences can still be named in one cause.
 inline constexpr qsizetype kFewDifferences = 4;
 
+/// A new flag often comes with a volume and a mount for its file, which are no settings of their own.
+inline bool isVolumeChange(const AssessedChange *change)
+{
+    return change->object.name.contains(u".volume");
+}
+
 /// The changes of one file or API object, or one other change.
 struct Suspect {
     QVector<AssessedChange *> changes; ///< the one that an error names most clearly first
