@@ -105,11 +105,11 @@ class Gordian:
         word = POINT_OF_NO_RETURN.search(text)
         return word[1] if word else "yes" if YES_OR_NO.search(text) else None
 
-    def diagnose(self, nodes):
-        report, case = self.cluster.work / "report.json", self.cluster.work / "run.gordian"
+    def diagnose(self, nodes, is_first_use=False):
+        report, case = self.cluster.work / "report.json", self.cluster.work / ("first.gordian" if is_first_use else "run.gordian")
         report.unlink(missing_ok=True)
         case.unlink(missing_ok=True)
-        targets = ["--cluster", SAVED_CLUSTER] if self.has_baseline and self.logins(nodes) == self.saved else self.logins(nodes)
+        targets = ["--cluster", SAVED_CLUSTER] if self.has_baseline and not is_first_use and self.logins(nodes) == self.saved else self.logins(nodes)
         start = time.monotonic()
         code, output = self.run("diagnose", *targets, *self.connection, "--quiet", f"--json={report}", "--case", case)
         if not report.exists():

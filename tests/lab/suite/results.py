@@ -75,6 +75,8 @@ def is_worse(result, before):
     # A recovery that works is better than a fix that did not, although only the fix could be rolled back.
     is_first_success = result.meets("healthy") and not before.meets("healthy") and result.rollback == "irreversible"
     goals = [goal for goal in GOALS if goal != "rollback" or not is_first_success]
+    if result.offer != NO and result.healthy == NOT_APPLICABLE:  # a quick trial has not followed the offer
+        goals = [goal for goal in goals if getattr(result, goal) != NOT_APPLICABLE]
     return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or has_lost_fix
             or any(before.meets(goal) and not result.meets(goal) for goal in goals))
 

@@ -146,8 +146,8 @@ class Trial:
                 raise LabError("the incident has no symptom")
             time.sleep(5)
 
-    def diagnose(self, truths, label, observed):
-        diagnosis = self.gordian.diagnose(self.incident.targets())
+    def diagnose(self, truths, label, observed, is_first_use=False):
+        diagnosis = self.gordian.diagnose(self.incident.targets(), is_first_use)
         self.result.version = diagnosis.report["gordian"]
         # Gordian knows a node that it cannot reach only by its address.
         truths = [dataclasses.replace(each, nodes=[*each.nodes, *(self.cluster.address(node) for node in each.nodes if node in self.cluster.node)]) for each in truths]
@@ -169,16 +169,20 @@ class Trial:
             self.result.detail = f"still reported: {diagnosis.report['verdict']}"
         return diagnosis.healthy()
 
-    def diagnose_and_fix(self, symptom):
-        start = time.monotonic()
-        diagnosis, scored = self.diagnose([self.incident.truth], "", symptom)
+    def judge(self, result, symptom, is_first_use=False):
+        """Diagnoses the incident, enters the outcome in `result`, and returns the first offer."""
+        diagnosis, scored = self.diagnose([self.incident.truth], "-first-use" if is_first_use else "", symptom, is_first_use)
         self.note(scored.stated())
-        result = self.result
         result.cause, result.wrong_confirmed, result.detail = scored.outcome, str(scored.wrong_confirmed()), diagnosis.report["verdict"]
         result.offer, result.healthy, result.agrees = NO, NO, yes_if(not diagnosis.healthy())
         if offer := first_offer(diagnosis.output):
             result.offer = name_of(offer)
             result.revisions = " ".join(diagnosis.report["causes"][0]["fix"].get("revisions", [NOT_APPLICABLE]))
+        return offer
+
+    def diagnose_and_fix(self, symptom):
+        start = time.monotonic()
+        if offer := self.judge(self.result, symptom):
             self.fix(offer, start)
 
     def fingerprints(self):
@@ -271,3 +275,25 @@ class Trial:
         except subprocess.SubprocessError as error:
             self.note(f"restoring the snapshot: {error}")
             self.site.give_up()
+
+
+class QuickTrial(Trial):
+    """Diagnoses with and without the earlier check, and follows an offer only if the recorded result has another one."""
+
+    def __init__(self, site, kind, seed, directory, recorded):
+        super().__init__(site, kind, seed, directory)
+        self.recorded = recorded
+        self.on_first_use = None
+        self.followed = None  # the result whose offer was followed
+
+    def diagnose_and_fix(self, symptom):
+        start = time.monotonic()
+        usual, self.on_first_use = self.result, dataclasses.replace(self.result)
+        offers = [(usual, self.judge(usual, symptom)), (self.on_first_use, self.judge(self.on_first_use, symptom, True))]
+        for result, offer in offers:
+            if offer and not self.followed and not (self.recorded and self.recorded.offer == result.offer):
+                self.result = self.followed = result
+                self.fix(offer, start)
+            elif offer:
+                result.healthy = NOT_APPLICABLE
+        self.result = usual
