@@ -62,9 +62,6 @@ Result<void> checkApiOperands(Arguments arguments)
 {
     const bool hasOneObject = arguments.targets.size() == 1 && namesApiObject(arguments.targets.first());
     arguments.targets = arguments.targets.mid(hasOneObject ? 1 : 0);
-    if (!arguments.baselineFile.isEmpty()) {
-        return usageError(CliText::tr("--baseline requires nodes or --cluster"));
-    }
     return usageCheck(!arguments.namesNodes(),
                       CliText::tr("specify either nodes, or at most one object such as pod/NAME; --context, "
                                   "--kubeconfig and --namespace do not apply to nodes"));
@@ -75,6 +72,9 @@ Result<void> checkOperands(const Arguments &arguments)
     const qsizetype count = arguments.targets.size();
     const QString first = arguments.targets.value(0);
     const bool hasNodes = arguments.namesNodes();
+    if (!arguments.baselineFile.isEmpty() && (arguments.readsApi || !arguments.sourceFiles.isEmpty())) {
+        return usageError(CliText::tr("--baseline requires nodes or --cluster"));
+    }
     switch (arguments.command) {
     case Command::Diagnose:
         return arguments.readsApi
@@ -187,9 +187,6 @@ Result<void> checkOutputPaths(const Arguments &arguments)
         && fileIdentity(outputs.caseFile) == fileIdentity(arguments.baselineFile)) {
         return usageError(
             CliText::tr("%1 is an input; specify another file for the output").arg(outputs.caseFile));
-    }
-    if (!arguments.baselineFile.isEmpty() && !arguments.sourceFiles.isEmpty()) {
-        return usageError(CliText::tr("--baseline requires nodes or --cluster"));
     }
     // --case may name any other input: that adds text to a saved case.
     QStringList written{fileIdentity(outputs.caseFile)};
