@@ -5,6 +5,8 @@
 
 #include "core/json.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace gordian {
@@ -120,6 +122,12 @@ QString nameOfObject(const Json &object)
     const QString space = textAt(metadata, "namespace");
     return textAt(object, "kind") + u' ' + (space.isEmpty() ? space : QString(space + u'/'))
         + textAt(metadata, "name");
+}
+
+QString nameOfObjectAt(const QString &path)
+{
+    static const QRegularExpression configMap(QStringLiteral("^/api/v1/namespaces/(.+)/configmaps/(.+)"));
+    return QString(path).replace(configMap, QStringLiteral("ConfigMap \\1/\\2"));
 }
 
 Json fieldsOfObject(const Json &object, const QStringList &paths)

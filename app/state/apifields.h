@@ -17,6 +17,10 @@ namespace gordian {
 /// "Deployment shop/web", "Node w1"
 QString nameOfObject(const nlohmann::json &object);
 
+/// The same for "/api/v1/namespaces/shop/configmaps/web", which is the path of a ConfigMap that is read as a
+/// file. Any other path is returned as it is.
+QString nameOfObjectAt(const QString &path);
+
 /// The object with only these fields, such as "spec" or "metadata.labels".
 nlohmann::json fieldsOfObject(const nlohmann::json &object, const QStringList &paths);
 

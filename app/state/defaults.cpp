@@ -29,9 +29,14 @@ QStringList rowsFor(const QMap<QString, QStringList> &table, const QString &file
 }
 
 /// Other installers than kubeadm write more.
-bool isUsual(const QString &setting, const QStringList &rows, const Distribution &distribution)
+QStringList exemptSettings(const Distribution &distribution)
 {
-    return anyGlobMatches(rows, setting) || anyGlobMatches(distribution.exemptions, u"setting:"_s + setting);
+    static const QString prefix = u"setting:"_s;
+    QStringList globs;
+    for (const QString &each : distribution.exemptions) {
+        globs += each.startsWith(prefix) ? QStringList{each.mid(prefix.size())} : QStringList();
+    }
+    return globs;
 }
 
 /// Line by line, without regard to the syntax: a revert parses the result before it is offered.
@@ -79,24 +84,23 @@ std::optional<ObjectGroup> defaultsOf(const ObjectGroup &file, const StateItem &
     }
     const GroupSource source = node.sources.value(groupKey(item.id, file.in));
     const QStringList lines = file.text.split(u'\n');
+    const QStringList allowed = usual + exemptSettings(distribution);
     ObjectGroup defaults = file;
-    defaults.text.clear();
     defaults.values.removeIf([&](const QMap<QString, QString>::iterator &each) {
         const QString line = lines.value(source.lines.value(each.key()) - 1).trimmed();
         return (!isKnownByLine || unusualLines->contains(line))
-            && !isUsual(each.key() + u'=' + each.value(), usual, distribution);
+            && !anyGlobMatches(allowed, each.key() + u'=' + each.value());
     });
     for (const QString &row : written) {
         if (const QString name = row.section(u'=', 0, 0); !defaults.values.contains(name)) {
             defaults.values.insert(name, row.section(u'=', 1));
         }
     }
-    const QString text = textWithDefaults(file, defaults, source);
-    defaults.text = text == file.text ? QString() : text; // the same text would mean no change
+    defaults.text = textWithDefaults(file, defaults, source);
     return defaults;
 }
 
-bool isUsualFlag(const QString &flag, const KnowledgeBase &knowledge, const Distribution &distribution)
+QStringList usualFlags(const KnowledgeBase &knowledge, const Distribution &distribution)
 {
     QStringList rows;
     for (const StateItem &item : knowledge.state()) {
@@ -104,7 +108,7 @@ bool isUsualFlag(const QString &flag, const KnowledgeBase &knowledge, const Dist
             rows += each.filter(u"--"_s);
         }
     }
-    return isUsual(flag, distribution.filled(rows.join(u'\n')).split(u'\n'), distribution);
+    return distribution.filled(rows.join(u'\n')).split(u'\n') + exemptSettings(distribution);
 }
 
 } // namespace gordian

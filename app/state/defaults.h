@@ -16,7 +16,7 @@ struct StateItem;
 /// or are gone. The text has those defaults that are no globs. nullopt if the packs know none for the file.
 std::optional<ObjectGroup> defaultsOf(const ObjectGroup &file, const StateItem &item, const NodeState &node);
 
-/// Whether an installer writes this flag, "--NAME=VALUE", in any file.
-bool isUsualFlag(const QString &flag, const KnowledgeBase &knowledge, const Distribution &distribution);
+/// Globs for the flags, as "--NAME=VALUE", that an installer writes in any file.
+QStringList usualFlags(const KnowledgeBase &knowledge, const Distribution &distribution);
 
 } // namespace gordian

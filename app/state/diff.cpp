@@ -114,8 +114,7 @@ void addDrift(const QString &key, const StateItem &item, const QVector<Peer> &pe
 QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGroup &after)
 {
     QVector<ObjectChange> changes;
-    // Another version of Gordian may have read the same text differently.
-    if (before.values == after.values || (!before.text.isEmpty() && before.text == after.text)) {
+    if (before.values == after.values) {
         return changes;
     }
     QMap<QString, QString> all = before.values;
@@ -130,6 +129,12 @@ QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGrou
         }
     }
     return changes;
+}
+
+QVector<ObjectChange> changesSince(const ObjectGroup &saved, const ObjectGroup &current)
+{
+    const bool isSameText = !saved.text.isEmpty() && saved.text == current.text;
+    return isSameText ? QVector<ObjectChange>() : changesOfGroup(saved, current);
 }
 
 QString directionOf(const ObjectChange &change)
@@ -168,7 +173,7 @@ QVector<ObjectChange> changesBetween(const ClusterSnapshot &before, const Cluste
     std::map<std::tuple<bool, QString, QString, QString, QString>, ObjectChange> merged;
     const auto add = [&](const ObjectGroups &earlier, const ObjectGroups &later, const QStringList &nodes) {
         for (const auto &[key, group] : later.asKeyValueRange()) {
-            for (const ObjectChange &each : changesOfGroup(earlier.value(key), group)) {
+            for (const ObjectChange &each : changesSince(earlier.value(key), group)) {
                 merged
                     .try_emplace({each.after.isEmpty(), each.label, each.object.in, each.before, each.after},
                                  each)

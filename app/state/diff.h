@@ -13,6 +13,9 @@ namespace gordian {
 /// The values that both groups know, and that differ. Without nodes.
 QVector<ObjectChange> changesOfGroup(const ObjectGroup &before, const ObjectGroup &after);
 
+/// The same for a saved group, whose text another version of Gordian may have read differently.
+QVector<ObjectChange> changesSince(const ObjectGroup &saved, const ObjectGroup &current);
+
 /// Whether a glob of a StateItem matches "IN NAME" or "HOW IN NAME=VALUE", where HOW is added, removed or
 /// changed. An object that is in no file has no IN.
 bool describesChange(const QStringList &globs, const ObjectChange &change);

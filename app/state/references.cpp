@@ -7,6 +7,7 @@
 #include "core/text/glob.h"
 #include "core/text/linetime.h"
 #include "knowledge/knowledgebase.h"
+#include "state/apifields.h"
 #include "state/defaults.h"
 
 #include <QCryptographicHash>
@@ -123,7 +124,7 @@ void Comparer::addSinceBaseline(const NodeState &node, const ObjectGroups &earli
     QSet<QString> seen; // two probes may show the same file
     for (const auto &[key, group] : groups.asKeyValueRange()) {
         m_found.comparedValues += earlier.contains(key) ? int(group.values.size()) : 0;
-        for (const ObjectChange &change : changesOfGroup(earlier.value(key), group)) {
+        for (const ObjectChange &change : changesSince(earlier.value(key), group)) {
             if (const QString name = change.object.in + u'\n' + change.label; !seen.contains(name)) {
                 seen.insert(name);
                 QStringList &unchanged = add(node, key, change, earlier).unchangedOn;
@@ -260,7 +261,10 @@ void Comparer::addEditedFields()
 {
     const ObjectGroup &edited = m_state.objects.modified;
     for (const auto &[name, fields] : edited.values.asKeyValueRange()) {
-        if (!isCompared(m_state.objects) && !findBy(m_found.all, name, &ObjectChange::file)) {
+        const auto isListed = [&, &object = name](const ObjectChange &each) {
+            return nameOfObjectAt(each.file()) == object;
+        };
+        if (!isCompared(m_state.objects) && std::ranges::none_of(m_found.all, isListed)) {
             const ObjectChange change{{ObjectKind::ApiField, fields, name},
                                       name + u' ' + fields,
                                       kPresent,

@@ -230,9 +230,11 @@ LogTail Instance::relatedState(const ErrorMatch &error) const
     if (lines.isEmpty()) {
         lines = search(error, error.proofPattern());
         // A flag with its default value shows nothing.
+        const QStringList usual =
+            lines.isEmpty() ? QStringList() : usualFlags(facts().knowledge(), facts().distribution(m_node));
         lines.removeIf([&](const TailLine &line) {
             return line.record.message.startsWith(u"- --")
-                && isUsualFlag(line.record.message.mid(2), facts().knowledge(), facts().distribution(m_node));
+                && anyGlobMatches(usual, line.record.message.mid(2));
         });
     }
     return lines.last(std::min(lines.size(), kMaxStateLines));
