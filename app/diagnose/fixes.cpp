@@ -401,6 +401,15 @@ QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause)
     return found;
 }
 
+QVector<Fix> fixesAskingForValue(RuleEvaluator &eval, CauseVerdict cause, const QString &line)
+{
+    cause.id.clear();
+    cause.node = cause.node.isEmpty() ? eval.facts().objectSource() : cause.node;
+    cause.fault.actual = line;
+    cause.fault.expected.clear();
+    return eval.facts().isQueried(cause.node) ? FixFinder(eval, cause, {}).find() : QVector<Fix>();
+}
+
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
                        CauseVerdict &cause)
 {

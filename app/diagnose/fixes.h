@@ -25,6 +25,10 @@ QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
 /// An API object is changed from the node that read it.
 QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause);
 
+/// The fixes for the kind of object of `cause`, which is about a change that has no revert. They ask for the
+/// value. `line` is the one that has the setting.
+QVector<Fix> fixesAskingForValue(RuleEvaluator &eval, CauseVerdict cause, const QString &line);
+
 /// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
                        CauseVerdict &cause);

@@ -10,4 +10,3 @@ state:
     readBy: {kube-proxy: ['*']}
     usual:
       '*': ['*=0s', '*=0', '*=false', '*={}', '*=""', 'apiVersion=kubeproxy.config.k8s.io/*', 'kind=KubeProxyConfiguration', 'bindAddress=0.0.0.0', 'clusterCIDR=*', 'mode=iptables', 'clientConnection.kubeconfig=/var/lib/kube-proxy/kubeconfig.conf']
-    tuning: ['* mode']

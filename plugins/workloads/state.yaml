@@ -66,7 +66,6 @@ state:
     kind: apiField
     probe: workloads.policies
     pattern: '^\S+Z (\w+ \S+) edited=(.+)'
-    unless: 'ConfigMap kube-system/kube-proxy edited=config\.conf$' # compared by setting
     times: true
     clusterWide: true
     readBy:

@@ -62,6 +62,20 @@ private slots:
         QCOMPARE(cause.fixes.value(0).actions.value(0).changes.value(0).path, {u"fanSpeedLimit"_s});
     }
 
+    void withoutAnEarlierValueTheFixAsksForOne()
+    {
+        Case checked = m_fixtures.at(Exits).inspected;
+        Artifact times = *findBy(checked.artifacts, u"kubelet.unit"_s, &Artifact::probe);
+        times.probe = u"host.changes"_s;
+        times.output = "2026-11-23T15:18:00Z changed /var/lib/kubelet/config.yaml\n";
+        checked.put(times);
+        const Diagnosis diagnosis = diagnose(checked);
+        QCOMPARE(blamed(diagnosis), {u"fanSpeedLimit"_s});
+        const Fix fix = diagnosis.causes.first().fixes.value(0);
+        QCOMPARE(fix.id, u"set-kubelet-setting");
+        QCOMPARE(fix.options.value(0).value, QString());
+    }
+
     void aRevertThatDidNotHelpLeadsToTheNextChange()
     {
         Case checked = withBaseline(Exits);

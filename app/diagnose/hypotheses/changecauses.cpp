@@ -215,6 +215,7 @@ public:
 private:
     bool isKnown(const CauseVerdict &cause) const { return m_eval.facts().knowledge().cause(cause.id); }
     CauseVerdict verdictOf(const Suspect &suspect, const Changed &changes) const;
+    QVector<Fix> fixesBesidesRevert(const CauseVerdict &verdict, const AssessedChange &change) const;
     void attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const;
     void attachBest(CauseVerdict &cause, const QVector<Suspect> &suspects) const;
     bool outweighs(const Suspect &suspect, const CauseVerdict &cause) const;
@@ -284,6 +285,16 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
     return verdict;
 }
 
+/// If an error names the setting and no reference may supply its value, the operator can.
+QVector<Fix> ChangeCauses::fixesBesidesRevert(const CauseVerdict &verdict, const AssessedChange &change) const
+{
+    const bool isAtTopLevel = change.object.kind == ObjectKind::Flag || !change.object.name.contains(u'.');
+    return change.citation.lines.isEmpty() || change.after.isEmpty() || !isAtTopLevel
+            || change.obstacle == RevertObstacle::Irreversible
+        ? QVector<Fix>()
+        : fixesAskingForValue(m_eval, verdict, verdict.proof.value(0).lines.value(0));
+}
+
 /// The fix of a known cause has been tested for it, but knows nothing else that a replaced file has lost.
 void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const
 {
@@ -294,6 +305,9 @@ void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Cha
     const bool isUnsure = !isKnown(cause) || cause.confidence != Confidence::Confirmed;
     const bool comesFirst = suspect.isSinceWorking() && (asks || isUnsure || suspect.isReplacement());
     cause.fixes = comesFirst ? revert.fixes + cause.fixes : cause.fixes + revert.fixes;
+    if (cause.fixes.isEmpty() && !isKnown(cause)) {
+        cause.fixes = fixesBesidesRevert(revert, *changes.first());
+    }
     cause.changes = revert.changes;
     // A change since the baseline is shown with its cause in any case.
     if (!suspect.isSinceWorking() && std::ranges::none_of(changes, [&](const AssessedChange *each) {
@@ -414,6 +428,9 @@ void ChangeCauses::state(const Suspect &suspect)
     result.broken = suspect.broken;
     result.verdict = verdictOf(suspect, likelyAmong(suspect));
     CauseVerdict &verdict = result.verdict;
+    if (verdict.fixes.isEmpty()) {
+        verdict.fixes = fixesBesidesRevert(verdict, suspect.first());
+    }
     const auto *withError =
         findIf(suspect.direct, [](const Symptom *each) { return each->error.has_value(); });
     result.symptom = withError ? *withError : suspect.direct.value(0, suspect.explained.first());
