@@ -76,6 +76,25 @@ private slots:
         QCOMPARE(fix.options.value(0).value, QString());
     }
 
+    void anEditOfTheLastMinutesExplainsAFailureThatNothingElseDoes()
+    {
+        const auto blamedIfEditedAt = [&](const QByteArray &time) {
+            Case checked = withBaseline(Edited);
+            Artifact added = *findBy(checked.artifacts, u"kubelet.config"_s, &Artifact::probe);
+            added.sections.clear();
+            added.probe = u"host.changes"_s;
+            added.output = time + " changed /var/lib/kubelet/config.yaml\n";
+            checked.put(added);
+            added.probe = u"workloads.duties"_s;
+            added.output =
+                "2026-11-23T15:19:00Z Node /cp1 unserved Error from server: the tunnel is closed\n";
+            checked.put(added);
+            return blamed(diagnose(checked));
+        };
+        QCOMPARE(blamedIfEditedAt("2026-11-23T15:18:00Z").size(), 2);
+        QCOMPARE(blamedIfEditedAt("2026-11-23T14:18:00Z"), QStringList());
+    }
+
     void aRevertThatDidNotHelpLeadsToTheNextChange()
     {
         Case checked = withBaseline(Exits);

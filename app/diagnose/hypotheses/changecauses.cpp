@@ -374,7 +374,11 @@ bool ChangeCauses::accountsFor(const Suspect &suspect, const Symptom &symptom, b
 {
     const bool isCited = suspect.mention == Mention::Strong;
     const bool isOfTenant = m_eval.facts().knowledge().component(symptom.finding.component)->tenant;
-    const bool followsEdit = suspect.isRecentEdit && !symptom.isPath;
+    // A baseline must not make an edit less suspicious than it is without one.
+    const bool isFresh = isOnlyAnswer && suspect.isSinceWorking() && suspect.isMinutesOld
+        && symptom.finding.health == Health::Failed
+        && !m_eval.facts().isLog(symptom.finding.evidence.value(0).source.probe);
+    const bool followsEdit = (suspect.isRecentEdit || isFresh) && !symptom.isPath;
     if (suspect.direct.contains(&symptom)) {
         return isOnlyAnswer || followsEdit || isCited || symptom.check || isOfTenant;
     }

@@ -383,6 +383,8 @@ QVector<Suspect> SuspectFinder::run()
             suspect.changes.removeIf(isHarmless);
         }
         suspect.isRecentEdit = isRecentEdit(suspect);
+        suspect.isMinutesOld =
+            suspect.first().modified.isValid() && ageOf(suspect.first()) < kHourSeconds / 6;
     }
     std::ranges::stable_sort(suspects, std::greater(), rankOf);
     return suspects;

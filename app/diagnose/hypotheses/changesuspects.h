@@ -35,6 +35,7 @@ struct Suspect {
     bool isOnlyWhereReaderFails = false; ///< of one of its changes; a test of a path does not count
     /// No earlier state is known to have worked, but the file was just modified and few settings stand out.
     bool isRecentEdit = false;
+    bool isMinutesOld = false; ///< its file, whatever the reference
 
     const AssessedChange &first() const { return *changes.first(); }
     bool isSinceWorking() const { return first().isSinceWorking(); }
