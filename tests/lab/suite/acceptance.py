@@ -31,7 +31,11 @@ def nodes_of(daemon_set, found):
 
 
 class Unhealthy(Exception):
-    """What the operator cannot do."""
+    """What the operator cannot do. `shown_by` has the arguments and the input of a kubectl command that shows it."""
+
+    def __init__(self, problem, *shown_by):
+        super().__init__(problem)
+        self.shown_by = shown_by
 
 
 class Acceptance:
@@ -56,12 +60,16 @@ class Acceptance:
     def write_file(self, node):
         self.cluster.run(node, f"mkdir -p {DATA_DIRECTORY}; echo {self.record} > {DATA_DIRECTORY}/record; sync {DATA_DIRECTORY}/record")
 
+    def attempt(self, arguments, stdin="", seconds=10):
+        command = f"unset KUBECONFIG; HOME=/home/lab exec setpriv --reuid lab --regid lab --init-groups kubectl {arguments}"
+        return self.cluster.attempt(self.admin, command, stdin, seconds)
+
     def kubectl(self, arguments, stdin="", seconds=10):
         """Raises Unhealthy with kubectl's last line if it fails."""
-        command = f"unset KUBECONFIG; HOME=/home/lab exec setpriv --reuid lab --regid lab --init-groups kubectl {arguments}"
-        run = self.cluster.attempt(self.admin, command, stdin, seconds)
+        run = self.attempt(arguments, stdin, seconds)
         if run.returncode:
-            raise Unhealthy(f"kubectl {arguments.split()[0]}: {(run.stderr.strip().splitlines() or ['no answer'])[-1][:300]}")
+            error = (run.stderr.strip().splitlines() or ["no answer"])[-1][:300]
+            raise Unhealthy(f"kubectl {arguments.split()[0]}: {error}", *(() if arguments.startswith("get") else (arguments, stdin)))
         return run.stdout
 
     def items(self, arguments):
@@ -73,9 +81,12 @@ class Acceptance:
         try:
             self.check_new_pods()
         finally:
-            # As root, which also works when the operator's kubeconfig does not. By force, since a node may be down.
-            self.cluster.run(self.admin, f"kubectl -n {NAMESPACE} delete pods,services --all --force --grace-period=0 --wait=false",
-                             timeout=10, check=False)
+            self.remove_pods()
+
+    def remove_pods(self):
+        """As root, which also works when the operator's kubeconfig does not. By force, since a node may be down."""
+        self.cluster.run(self.admin, f"kubectl -n {NAMESPACE} delete pods,services --all --force --grace-period=0 --wait=false",
+                         timeout=10, check=False)
 
     def check_what_runs(self):
         found = self.items("nodes,pods,deployments,statefulsets,daemonsets --all-namespaces")
@@ -112,7 +123,10 @@ class Acceptance:
                 raise Unhealthy(f"kubectl logs shows nothing for a pod on {node}")
             script = f"LIMIT={2 * self.cluster.slowdown} RECORD={self.record}\n{REQUESTS}"
             if failure := self.kubectl(f"exec -i -n {NAMESPACE} {name} -- sh -s {' '.join(targets)}", script, seconds=30).strip():
-                raise Unhealthy(f"a new pod on {node} {failure.splitlines()[0]}")
+                problem = failure.splitlines()[0]
+                host, _, port = (problem.split()[-1] if "reach" in problem else PRIVATE_REGISTRY).partition(":")
+                request = f"nc -w 5 {host} {port or 80} -e true"
+                raise Unhealthy(f"a new pod on {node} {problem}", f"exec -n {NAMESPACE} {name} -- {request}")
 
     @staticmethod
     def pod(name, node, batch):

@@ -50,6 +50,7 @@ class Incident:
         self.acceptance = acceptance
         self.variation = {}
         self.answers = {}   # what the operator says when Gordian asks, by the name of the option
+        self.error = ""     # what the operator's own command printed as the incident happened
         self.reversals = []
         self.has_happened = False
         self.truth = self.plan()
@@ -170,8 +171,9 @@ class Joining(Incident):
         """`error` is what kubeadm must print, as an extended regular expression."""
         self.acceptance.members.append(self.newcomer)
         self.answers |= {"replacement": self.newcomer, "ignore-preflight-errors": "SystemVerification"}
-        self.cluster.run(self.newcomer, f"""if log=$(timeout {seconds} {command} {self.JOIN} -v 2 2>&1); then exit 1; fi
-            grep -qE '{error}' <<< "$log" || {{ echo "$log" >&2; exit 1; }}""")
+        self.error = self.cluster.run(self.newcomer, f"""if log=$(timeout {seconds} {command} {self.JOIN} -v 2 2>&1); then exit 1; fi
+            grep -qE '{error}' <<< "$log" || {{ echo "$log" >&2; exit 1; }}
+            tail -n 30 <<< "$log\"""")
 
     def pending_action(self):
         is_connected = (self.cluster.health.nodes / self.newcomer / "cidr").exists()
