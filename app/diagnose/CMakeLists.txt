@@ -9,7 +9,7 @@ gordian_add_module(diagnose
             facts/provenance.cpp facts/reader.cpp facts/ruleevaluator.cpp facts/version.cpp
             grading/candidate.cpp grading/causalchain.cpp grading/grading.cpp grading/impact.cpp
             hypotheses/changecauses.cpp hypotheses/changesuspects.cpp hypotheses/citation.cpp
-            hypotheses/dependencies.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
+            hypotheses/dependencies.cpp hypotheses/fatalline.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
             hypotheses/objectcauses.cpp hypotheses/objectvalues.cpp hypotheses/tracing.cpp hypotheses/workloadcauses.cpp
             logs/errorcatalog.cpp logs/errormatches.cpp logs/instance.cpp logs/logindex.cpp logs/logtail.cpp
             logs/meanings.cpp

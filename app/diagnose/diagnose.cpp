@@ -9,6 +9,7 @@
 #include "diagnose/fixes.h"
 #include "diagnose/grading/grading.h"
 #include "diagnose/hypotheses/changecauses.h"
+#include "diagnose/hypotheses/fatalline.h"
 #include "diagnose/hypotheses/objectcauses.h"
 #include "diagnose/log.h"
 #include "diagnose/logs/meanings.h"
@@ -39,8 +40,11 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     objects.addSymptoms(symptoms);
     diagnosis.workloads = objects.coverage();
     diagnosis.next = objects.nextChecks();
+    diagnosis.next.removeIf(
+        [&](const NextProbe &each) { return wasAnswered(each.command, facts.investigated()); });
     const Impact impact(eval, symptoms);
     Hypotheses hypotheses = proposeKnownCauses(eval, impact);
+    requireInnermostError(facts, hypotheses.candidates);
     hypotheses.candidates += proposeFromSymptoms(eval, catalog, impact, symptoms);
     mergeByWorkload(facts, symptoms, hypotheses.candidates);
     objects.propose(symptoms, hypotheses.candidates);

@@ -3,6 +3,7 @@
 
 #include "diagnose/nextprobes.h"
 
+#include "core/followup.h"
 #include "core/lists.h"
 #include "core/toolprobe.h"
 #include "diagnose/diagnose.h"
@@ -17,7 +18,6 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kMaxQuestions = 5;
-const auto kAnswered = QStringLiteral("output pasted");
 
 class Suggester {
 public:
@@ -89,10 +89,7 @@ void Suggester::add(const NextProbe &question, bool isDeciding)
             && question.command.startsWith(
                 m_eval.textRenderer().commandForNode(client + u' ', question.node));
     };
-    const auto providesOutput = [&](const RunEntry &each) {
-        return !isDeciding && each.outcome == kAnswered && each.what.contains(question.command);
-    };
-    if (!question.command.isEmpty() && std::ranges::none_of(facts().investigated().runs, providesOutput)
+    if (!question.command.isEmpty() && (isDeciding || !wasAnswered(question.command, facts().investigated()))
         && m_questions.size() < kMaxQuestions && std::ranges::none_of(m_questions, includesCommand)
         && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand) && !isCollected(question)) {
         m_questions.append(question);
@@ -251,10 +248,18 @@ QVector<NextProbe> Suggester::run()
 
 } // namespace
 
+bool wasAnswered(const QString &command, const Case &investigated)
+{
+    return std::ranges::any_of(investigated.runs, [&](const RunEntry &each) {
+        return each.outcome == QLatin1String(kAnsweredNote) && each.what.contains(command);
+    });
+}
+
 void markAnswered(Case &investigated, const Diagnosis &earlier)
 {
     if (const NextProbe asked = earlier.next.value(0); !asked.command.isEmpty()) {
-        investigated.runs.append({QDateTime::currentDateTimeUtc(), asked.node, asked.command, kAnswered});
+        investigated.runs.append(
+            {QDateTime::currentDateTimeUtc(), asked.node, asked.command, QLatin1String(kAnsweredNote)});
     }
 }
 

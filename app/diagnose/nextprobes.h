@@ -12,4 +12,7 @@ namespace gordian {
 /// At most five, the most informative first. Requires the causes and the overall verdict.
 QVector<NextProbe> suggestNextProbes(RuleEvaluator &eval, const Diagnosis &diagnosis);
 
+/// The operator has pasted the output of `command`, alone or among others.
+bool wasAnswered(const QString &command, const Case &investigated);
+
 } // namespace gordian

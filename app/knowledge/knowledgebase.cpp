@@ -5,8 +5,10 @@
 
 #include "core/lists.h"
 #include "knowledge/lint/packlint.h"
+#include "knowledge/runbookindex.h"
 
 #include <algorithm>
+#include <mutex>
 
 namespace gordian {
 
@@ -93,8 +95,22 @@ QVector<PackProblem> KnowledgeBase::lint(const QVector<PackSource> &sources)
     return load({}, sources).problems;
 }
 
+struct KnowledgeBase::LazyIndex {
+    std::once_flag once;
+    std::optional<RunbookIndex> index;
+};
+
+const RunbookIndex &KnowledgeBase::runbooks() const
+{
+    static LazyIndex ofNothing; // of a KnowledgeBase that was never loaded
+    LazyIndex &lazy = m_runbooks ? *m_runbooks : ofNothing;
+    std::call_once(lazy.once, [&] { lazy.index.emplace(*this); });
+    return *lazy.index;
+}
+
 void KnowledgeBase::index()
 {
+    m_runbooks = std::make_shared<LazyIndex>();
     const auto byId = [](const auto &item) { return item.id; };
     m_componentAt = indexOf(m_components, byId);
     m_probeAt = indexOf(m_probes, byId);

@@ -53,6 +53,8 @@ struct PackSource {
 
 struct LoadedKnowledge;
 
+class RunbookIndex;
+
 class KnowledgeBase {
 public:
     /// Loads all packs or returns their errors: a partial knowledge base would give partial results.
@@ -79,6 +81,9 @@ public:
     const QVector<ProvenanceRule> &provenance() const { return m_provenance; } ///< the first match decides
     const QVector<OverviewItem> &overview() const { return m_overview; } ///< by their order
     const QVector<StateItem> &state() const { return m_state; }
+    const QVector<Alert> &alerts() const { return m_alerts; }
+    /// Built on first use, and shared by all copies.
+    const RunbookIndex &runbooks() const;
     /// The one named `id`, else the default; if none exist, it has no paths.
     const Distribution &distribution(const QString &id = {}) const;
     /// A distribution defines this path: "path.pki".
@@ -116,6 +121,9 @@ private:
     QVector<ProvenanceRule> m_provenance;
     QVector<OverviewItem> m_overview;
     QVector<StateItem> m_state;
+    QVector<Alert> m_alerts;
+    struct LazyIndex;
+    std::shared_ptr<LazyIndex> m_runbooks;
     QHash<QString, qsizetype> m_componentAt;
     QHash<QString, qsizetype> m_probeAt;
     QHash<QString, qsizetype> m_factAt;

@@ -128,10 +128,27 @@ void PackLoader::completeDistributions()
     }
 }
 
-/// The distribution is not known yet, so patterns match the paths of all.
+/// One pattern, or a list of alternatives. The distribution is not known yet, so it matches the paths of all.
 QString PackLoader::pattern(const Cursor &at, const char *key, Presence presence) const
 {
-    return m_anyDistro.filled(at.text(key, presence));
+    constexpr qsizetype kMaxPatternLength = 300;
+    const bool isList = at.has(key) && at.child(key).json().is_array();
+    const QStringList parts = isList ? at.texts(key) : QStringList{at.text(key, presence)};
+    if (parts.isEmpty()) {
+        at.child(key).error(QStringLiteral("must not be empty"));
+    }
+    if (std::ranges::any_of(parts, [](const QString &each) { return each.size() > kMaxPatternLength; })) {
+        at.child(key).error(
+            QStringLiteral("is longer than %1 characters; write a list, with one pattern for each message")
+                .arg(kMaxPatternLength));
+    }
+    const QString whole = m_anyDistro.filled(
+        parts.size() > 1 ? QStringLiteral("(?:%1)").arg(parts.join(u")|(?:")) : parts.value(0));
+    if (const qsizetype unknown = whole.indexOf(u"{term."); unknown >= 0) {
+        at.child(key).error(
+            QStringLiteral("no pack declares %1}").arg(whole.mid(unknown).section(u'}', 0, 0)));
+    }
+    return whole;
 }
 
 QStringList PackLoader::paths(const Cursor &at, const char *key) const

@@ -8,6 +8,7 @@
 #include <QHash>
 #include <QResource>
 
+#include <algorithm>
 #include <bit>
 #include <cstring>
 #include <span>
@@ -25,10 +26,15 @@ struct KnowledgeParts {
                         knowledge.m_probeConditions, knowledge.m_facts, knowledge.m_signatures,
                         knowledge.m_checks, knowledge.m_causes, knowledge.m_cycles, knowledge.m_fixes,
                         knowledge.m_errorPatterns, knowledge.m_questions, knowledge.m_provenance,
-                        knowledge.m_settings, knowledge.m_overview, knowledge.m_state,
-                        knowledge.m_recoveries);
+                        knowledge.m_settings, knowledge.m_overview, knowledge.m_state, knowledge.m_recoveries,
+                        knowledge.m_alerts);
     }
-    static QVector<Signature> &signatures(KnowledgeBase &knowledge) { return knowledge.m_signatures; }
+    static void addLiterals(KnowledgeBase &knowledge)
+    {
+        const auto add = [](auto &each) { each.literals = neededLiterals(each.pattern); };
+        std::ranges::for_each(knowledge.m_signatures, add);
+        std::ranges::for_each(knowledge.m_errorPatterns, add);
+    }
     static void index(KnowledgeBase &knowledge) { knowledge.index(); }
 };
 
@@ -305,9 +311,7 @@ QByteArrayView embeddedPackData()
 
 QByteArray packedKnowledge(KnowledgeBase knowledge, const QStringList &packs)
 {
-    for (Signature &signature : KnowledgeParts::signatures(knowledge)) {
-        signature.literals = neededLiterals(signature.pattern);
-    }
+    KnowledgeParts::addLiterals(knowledge);
     QStringList sorted = packs;
     sorted.removeDuplicates();
     sorted.sort();
@@ -341,11 +345,11 @@ LiteralIndex embeddedLiterals()
     static const LiteralIndex literals = [] {
         LiteralIndex result;
         if (const auto ready = embeddedKnowledge()) {
-            for (const Signature &signature : ready->knowledge.signatures()) {
-                if (signature.literals) {
-                    result.insert(signature.pattern, *signature.literals);
-                }
-            }
+            const auto add = [&](const auto &each) {
+                result.insert(each.pattern, each.literals.value_or(QVector<QByteArray>()));
+            };
+            std::ranges::for_each(ready->knowledge.signatures(), add);
+            std::ranges::for_each(ready->knowledge.errorPatterns(), add);
         }
         return result;
     }();

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// The part of the loader for error patterns: why a process exits or refuses.
+// The part of the loader for signatures with a kind, and for the words of problems.
 
 #include "knowledge/packloader.h"
 
@@ -9,6 +9,7 @@
 #include "knowledge/pattern.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 namespace gordian {
 
@@ -37,11 +38,27 @@ QStringList placeholdersOf(const ErrorPattern &pattern)
                        "container machine workload pod count status");
     const bool hasNamedValues =
         !pattern.problem.isEmpty() || !pattern.fact.isEmpty() || pattern.kind == ErrorPattern::Kind::Change;
-    return patternGroups(pattern.line)
+    return patternGroups(pattern.pattern)
         + QString(QLatin1String("component node") + (hasNamedValues ? ofProblem : QString())).split(u' ');
 }
 
 } // namespace
+
+QVector<Signature> signaturesInConditions(const QVector<ErrorPattern> &patterns, const PackLintInfo &notes)
+{
+    QSet<QString> seen;
+    for (const Reference &each : notes.references) {
+        seen << (each.kind == Reference::Kind::Signature ? each.id : QString());
+    }
+    QVector<Signature> found;
+    for (const ErrorPattern &each : patterns) {
+        if (seen.contains(each.id) && !each.pattern.isEmpty() && !each.component.isEmpty()) {
+            const Health health = each.kind == ErrorPattern::Kind::Success ? Health::Healthy : Health::Failed;
+            found.append({each.id, each.component, each.pattern, each.in, each.title, false, health, {}});
+        }
+    }
+    return found;
+}
 
 /// A template filled with the error pattern's capture groups, {component} and {node}.
 LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, const QStringList &groups)
@@ -53,7 +70,7 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
         for (auto match = placeholder.globalMatch(sentence); match.hasNext();) {
             const QString name = match.next().captured(1);
             if (!groups.contains(name)) {
-                at.child(key).error(QStringLiteral("{%1} is not a group in \"line\"").arg(name));
+                at.child(key).error(QStringLiteral("{%1} is not a group in \"pattern\"").arg(name));
             }
         }
     }
@@ -62,22 +79,22 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
 
 void PackLoader::readErrorPattern(const Cursor &at)
 {
-    if (!at.object({"id",           "order",  "kind",    "line",      "unless", "in",
+    if (!at.object({"id",           "order",  "kind",    "pattern",   "unless", "in",
                     "ends",         "proof",  "title",   "why",       "steps",  "sources",
                     "quotes",       "checks", "error",   "component", "scope",  "suspected",
-                    "afterSeconds", "object", "problem", "fact"})) {
+                    "afterSeconds", "object", "problem", "fact",      "clears"})) {
         return;
     }
     ErrorPattern result;
     result.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
     result.order = at.integer("order", 50, 0, 1'000);
     const bool needsLine = !at.has("problem") && !at.has("fact") && at.text("kind") != u"change";
-    result.line = at.text("line", needsLine ? Presence::Required : Presence::Optional);
+    result.pattern = pattern(at, "pattern", needsLine ? Presence::Required : Presence::Optional);
     result.fact =
         at.has("fact") ? readReference(at, "fact", Reference::Kind::Fact, m_notes.references) : QString();
-    if (const QString mistake = at.has("line") ? linePatternError(result.line) : QString();
+    if (const QString mistake = result.pattern.isEmpty() ? QString() : linePatternError(result.pattern);
         !mistake.isEmpty()) {
-        at.child("line").error(mistake);
+        at.child("pattern").error(mistake);
         return;
     }
     readKind(at, result);
@@ -85,9 +102,10 @@ void PackLoader::readErrorPattern(const Cursor &at)
     result.component = at.has("component") || result.kind == ErrorPattern::Kind::Failure
         ? component(at, "component")
         : QString();
-    result.unless = at.text("unless");
-    for (const auto &[key, pattern] :
-         {std::pair("unless", result.unless), std::pair("error", result.error)}) {
+    result.unless = pattern(at, "unless");
+    result.clears = pattern(at, "clears");
+    for (const auto &[key, pattern] : {std::pair("unless", result.unless), std::pair("error", result.error),
+                                       std::pair("clears", result.clears)}) {
         if (const QString mistake = at.has(key) ? linePatternError(pattern) : QString(); !mistake.isEmpty()) {
             at.child(key).error(mistake);
         }

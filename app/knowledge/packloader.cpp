@@ -96,6 +96,14 @@ void PackLoader::read(const QVector<PackSource> &sources)
         }
     }
     completeDistributions();
+    for (const Document &document : documents) {
+        const Cursor pack(document.json, document.place, m_problems);
+        for (const Cursor &term : pack.records("terms")) {
+            const QString words = pattern(pack.child("terms"), qPrintable(term.name()));
+            const QString name = id(term, "id", QStringLiteral("term"), kKebab);
+            m_anyDistro.places.insert(QLatin1String("term.") + name, QStringLiteral("(?:%1)").arg(words));
+        }
+    }
     QVector<Cursor> packs;
     for (const Document &document : documents) {
         readPack(packs.emplace_back(document.json, document.place, m_problems));
@@ -115,6 +123,7 @@ void PackLoader::read(const QVector<PackSource> &sources)
     for (Question &question : m_knowledge.m_questions) {
         resolveAliases(question.confirms, m_knowledge.m_causes);
     }
+    m_knowledge.m_signatures += signaturesInConditions(m_knowledge.m_errorPatterns, m_notes);
     sortRecords();
 }
 
@@ -142,15 +151,17 @@ void PackLoader::sortRecords()
     sort(m_knowledge.m_overview, byOrder);
     sort(m_knowledge.m_state, [](const StateItem &item) { return item.id; });
     sort(m_knowledge.m_recoveries, byOrder);
+    sort(m_knowledge.m_alerts, byId);
 }
 
 void PackLoader::readPack(const Cursor &pack)
 {
     if (!pack.object({"schema",     "pack",          "components",    "probes",        "facts",
                       "signatures", "checks",        "causes",        "cycles",        "fixes",
-                      "errors",     "commands",      "actions",       "verifications", "language",
+                      "problems",   "commands",      "actions",       "verifications", "language",
                       "texts",      "distributions", "questions",     "provenance",    "settings",
-                      "overview",   "recoveries",    "recoveryParts", "state"})) {
+                      "overview",   "recoveries",    "recoveryParts", "state",         "alerts",
+                      "terms"})) {
         return;
     }
     pack.require("schema");
@@ -165,6 +176,11 @@ void PackLoader::readPack(const Cursor &pack)
     }
     m_knowledge.m_provenance += readProvenanceRules(pack);
     readStateItems(pack, m_notes, m_knowledge.m_state);
+    for (const Cursor &alert : pack.records("alerts")) {
+        if (alert.object({"causes"}) && alert.require("causes")) {
+            m_knowledge.m_alerts.append({alert.name(), references(alert, "causes", Reference::Kind::Cause)});
+        }
+    }
     using ReadOne = void (PackLoader::*)(const Cursor &);
     const std::pair<const char *, ReadOne> parts[] = {
         {"components", &PackLoader::readComponent},
@@ -175,7 +191,7 @@ void PackLoader::readPack(const Cursor &pack)
         {"causes", &PackLoader::readCause},
         {"cycles", &PackLoader::readCycle},
         {"fixes", &PackLoader::readFix},
-        {"errors", &PackLoader::readErrorPattern},
+        {"problems", &PackLoader::readErrorPattern},
         {"commands", &PackLoader::readSharedCommand},
         {"actions", &PackLoader::readSharedAction},
         {"verifications", &PackLoader::readSharedVerification},
@@ -315,6 +331,10 @@ void PackLoader::readFact(const Cursor &at)
 
 void PackLoader::readSignature(const Cursor &at)
 {
+    if (at.has("kind")) {
+        readErrorPattern(at);
+        return;
+    }
     if (!at.object({"id", "component", "in", "health", "pattern", "title", "noise"})) {
         return;
     }

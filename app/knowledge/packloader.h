@@ -67,6 +67,9 @@ QVector<Fault> readObjectSelectors(const Cursor &at);
 /// Appends to `items`, which has those of the packs before it.
 void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> &items);
 
+/// Those of `patterns` that a condition refers to with `seen`, for which every line is then searched.
+QVector<Signature> signaturesInConditions(const QVector<ErrorPattern> &patterns, const PackLintInfo &notes);
+
 /// Once all packs are read.
 void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVector<Probe> &probes,
                        QVector<FixRule> &fixes, Problems &problems);

@@ -105,11 +105,14 @@ inline constexpr auto kFields<ErrorPatternProof> = recordfields::all(&ErrorPatte
 
 template <>
 inline constexpr auto kFields<ErrorPattern> = recordfields::all(
-    &ErrorPattern::id, &ErrorPattern::order, &ErrorPattern::line, &ErrorPattern::kind, &ErrorPattern::unless,
-    &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof, &ErrorPattern::title, &ErrorPattern::why,
-    &ErrorPattern::steps, &ErrorPattern::sources, &ErrorPattern::quotes, &ErrorPattern::checks,
-    &ErrorPattern::error, &ErrorPattern::component, &ErrorPattern::scope, &ErrorPattern::suspected,
-    &ErrorPattern::afterSeconds, &ErrorPattern::objects, &ErrorPattern::fact, &ErrorPattern::problem);
+    &ErrorPattern::id, &ErrorPattern::order, &ErrorPattern::pattern, &ErrorPattern::kind,
+    &ErrorPattern::unless, &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof, &ErrorPattern::title,
+    &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources, &ErrorPattern::quotes,
+    &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component, &ErrorPattern::scope,
+    &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects, &ErrorPattern::fact,
+    &ErrorPattern::problem, &ErrorPattern::clears, &ErrorPattern::literals);
+
+template <> inline constexpr auto kFields<Alert> = recordfields::all(&Alert::id, &Alert::causes);
 
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,

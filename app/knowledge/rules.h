@@ -166,7 +166,8 @@ struct ErrorPatternProof {
     QString line; ///< RE2 with {object} and other error pattern groups; empty: any line containing the object
 };
 
-/// A generic error pattern for why a process exits or rejects work. Names failures no cause explains.
+/// A signature with a `kind`, from which the engine derives a symptom or a cause; or the words for a problem
+/// that the engine finds by itself.
 struct ErrorPattern {
     enum class Kind {
         Reason, ///< says why
@@ -178,11 +179,11 @@ struct ErrorPattern {
         Failure, ///< a fixed form of failure in pasted text
         Success, ///< makes the errors before it history
         Change, ///< the words for a change that is a cause; its ID says for which form of change
-        Object ///< the words for a `problem` of API objects; `line`, if any, is matched against its message
+        Object ///< the words for a `problem` of API objects; `pattern`, if any, must match its message
     };
     QString id; ///< "file-missing"
     int order = 0; ///< the lowest wins among fatal errors
-    QString line; ///< RE2; its groups fill the texts, "object" is the subject of the error
+    QString pattern; ///< RE2; its groups fill the texts, "object" is the subject of the error
     Kind kind = Kind::Reason;
     QString unless; ///< RE2: lines to exclude
     QStringList in; ///< probes (globs) besides the component logs
@@ -194,7 +195,7 @@ struct ErrorPattern {
     QStringList sources;
     bool quotes = false; ///< it reports a failure without naming anything to change: a symptom, never a cause
     QStringList checks; ///< (globs, with {component}) of the dependencies that this error is about
-    QString error; ///< of a Dependency: RE2 with the groups of `line`
+    QString error; ///< of a Dependency: RE2 with the groups of `pattern`
     QString component; ///< of a Failure or a Dependency
     Scope scope = Scope::Node; ///< of a Dependency: Cluster for API objects
     bool suspected = false; ///< of a Dependency: it confirms nothing
@@ -203,6 +204,14 @@ struct ErrorPattern {
     QString fact; ///< of a Dependency or Stuck: replaces `in`; its subject is the object, and its value the
                   ///< detail
     QString problem; ///< of an Object: one of kube::kProblemNames, or "impact"
+    QString clears; ///< of a Success: RE2 for the earlier errors about its object that are over
+    std::optional<QVector<QByteArray>> literals; ///< as in Signature
+};
+
+/// An alert of Prometheus, and the causes that it most often has.
+struct Alert {
+    QString id; ///< "KubeNodeNotReady"
+    QStringList causes; ///< the most frequent first
 };
 
 /// A fix template, before findings are filled in.

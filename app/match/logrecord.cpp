@@ -3,6 +3,7 @@
 
 #include "match/logrecord.h"
 
+#include "core/json.h"
 #include "match/signaturepatterns.h"
 
 #include <QRegularExpression>
@@ -44,19 +45,36 @@ Severity severityOf(StringPiece level)
     }
 }
 
-/// The message and error of a structured record; a pager may have cut off the closing quote.
+/// The message and error of a structured record; a pager may have cut off the closing quote. zap's console
+/// format, which Talos and controllers use, has the fields in JSON after the message.
 QString messageOf(StringPiece body)
 {
     static const RE2 message(
-        R"re((?:^|\bmsg=|"(?:msg|message)":)"((?:[^"\\]|\\.)*)(?:"(?:$|[,}]| [\w.-]+=)|$))re", lineOptions());
-    static const RE2 error(R"re((?:\berr(?:or)?=|"err(?:or)?":)"((?:[^"\\]|\\.)*))re", lineOptions());
+        R"re((?:^|\bmsg=|"(?:msg|message)": ?)"((?:[^"\\]|\\.)*)(?:"(?:$|[,}]| +[\w.-]+=| \.\.\. )|$))re",
+        lineOptions());
+    static const RE2 beforeFields(R"re(^([^{}"]+?)\s+\{"\w+": )re", lineOptions());
+    static const RE2 error(R"re((?:\berr(?:or)?=|"err(?:or)?": ?)"((?:[^"\\]|\\.)*))re", lineOptions());
     StringPiece what;
     StringPiece why;
-    if (!RE2::PartialMatch(body, message, &what)) {
-        return unescaped(body);
+    const bool hasMessage = RE2::PartialMatch(body, message, &what);
+    if (!RE2::PartialMatch(body, error, &why)) {
+        return unescaped(hasMessage ? what : body);
     }
-    return RE2::PartialMatch(body, error, &why) ? unescaped(what) + QLatin1String(": ") + unescaped(why)
-                                                : unescaped(what);
+    return hasMessage || RE2::PartialMatch(body, beforeFields, &what)
+        ? unescaped(what) + QLatin1String(": ") + unescaped(why)
+        : unescaped(body);
+}
+
+/// The line in a record of `journalctl -o json`, or of Docker's json-file driver.
+std::optional<QByteArray> unwrapJsonLine(StringPiece text)
+{
+    if (!text.starts_with("{\"log\":")
+        && !(text.starts_with("{") && text.find("\"MESSAGE\":") != StringPiece::npos)) {
+        return std::nullopt;
+    }
+    const Json record = parseJsonObject(QByteArray(text.data(), qsizetype(text.size()))).value_or(Json());
+    const QString line = textAt(record, "log") + textAt(record, "MESSAGE");
+    return line.isEmpty() ? std::nullopt : std::optional(line.trimmed().toUtf8());
 }
 
 /// k0s wraps each line from its child processes in its own info-level record.
@@ -88,28 +106,46 @@ bool indicatesFailure(StringPiece body)
     return body.starts_with("msg=\"Failed to ") || body.starts_with("msg=\"Waiting to retrieve ");
 }
 
+/// In any order of its keys. Kubernetes' own JSON format has no level: only a line that is no error has "v".
+std::optional<Severity> severityOfJson(StringPiece text)
+{
+    static const RE2 level(R"re("(?:level|severity)": ?"(\w+)")re", lineOptions());
+    static const RE2 verbosity(R"re("v": ?\d)re", lineOptions());
+    if (!text.starts_with("{\"")) {
+        return std::nullopt;
+    }
+    if (StringPiece name; RE2::PartialMatch(text, level, &name)) {
+        return severityOf(name);
+    }
+    if (text.find("\"caller\":") == StringPiece::npos || text.find("\"msg\":") == StringPiece::npos) {
+        return std::nullopt;
+    }
+    return RE2::PartialMatch(text, verbosity) ? Severity::Info : Severity::Error;
+}
+
 bool readLevelled(StringPiece text, InfoMessages info, LogRecord &record)
 {
     static const std::array<RE2, 5> forms{
         RE2(R"re(([IWEF])\d{4} \d\d:\d\d[^\]]*\] ?)re", lineOptions()),
-        RE2(R"re((?:time=(?:"[^"]*"|\S+) )?level=(\w+) )re", lineOptions()),
-        RE2(R"re(\{"level":"(\w+)")re", lineOptions()),
+        RE2(R"re((?:(?:time|ts|caller)=(?:"[^"]*"|\S+) ){0,2}level=(\w+) )re", lineOptions()),
+        RE2(R"re(\d[\d.:TZe+-]+\s+(DEBUG|INFO|WARN|ERROR|FATAL|PANIC)\s+)re", lineOptions()),
         RE2(R"re([\d-]+ [\d:.]+ ([CDEINW]) \| )re", lineOptions()),
         RE2(R"re((?:\S*\d [\d:.]+ )?\[?(DEBUG?|INFO|WARN(?:ING)?|ERROR?|FATAL?|PANIC)(?:\]?\[[\d :.TZ+-]+\]|[\]:]) +(?:\S+\.go \d+: )?)re",
             lineOptions())};
-    for (const RE2 &form : forms) {
-        if (StringPiece level; RE2::Consume(&text, form, &level)) {
-            record.severity = severityOf(level);
-            if (record.severity == Severity::Info && indicatesFailure(text)) {
-                record.severity = Severity::Warning;
-            }
-            if (record.severity != Severity::Info || info == InfoMessages::Kept) {
-                record.message = messageOf(text);
-            }
-            return true;
+    std::optional<Severity> severity = severityOfJson(text);
+    for (auto form = forms.cbegin(); !severity && form != forms.cend(); ++form) {
+        if (StringPiece level; RE2::Consume(&text, *form, &level)) {
+            severity = severityOf(level);
         }
     }
-    return false;
+    if (!severity) {
+        return false;
+    }
+    record.severity = severity == Severity::Info && indicatesFailure(text) ? Severity::Warning : *severity;
+    if (record.severity != Severity::Info || info == InfoMessages::Kept) {
+        record.message = messageOf(text);
+    }
+    return true;
 }
 
 /// Parses a warning of the last few minutes from `describe`, `get events` or our probe.
@@ -146,7 +182,9 @@ void readUnstructured(StringPiece text, LogRecord &record)
         lineOptions());
     if (!RE2::PartialMatch(text, trace)) {
         record.severity = RE2::PartialMatch(text, fatal) ? Severity::Fatal : Severity::Bare;
-        record.message = unescaped(text);
+        const bool hasError =
+            text.find(" err=\"") != StringPiece::npos || text.find("\"error\": \"") != StringPiece::npos;
+        record.message = hasError ? messageOf(text) : unescaped(text);
     }
 }
 
@@ -155,7 +193,7 @@ void readUnstructured(StringPiece text, LogRecord &record)
 LogRecord logRecord(QByteArrayView line, InfoMessages info)
 {
     static const RE2 prefix(
-        R"re(\S+ std(?:out|err) [FP] ?|(?:(?:\w{3} +\d+ [\d:.]+|\d{4}-\S+) \S+ )?([\w.()-]+)\[\d+\]: ?|\w{3} +\d+ [\d:.]+ \S+ ([\w.-]+): ?)re",
+        R"re(\S+ std(?:out|err) [FP] ?|(?:(?:\w{3} +\d+ [\d:.]+|\d{4}-\S+| ?) ?[\w.-]+ )?([\w.()-]+)\[\d+\]: ?|\w{3} +\d+ [\d:.]+ \S+ ([\w.-]+): ?)re",
         lineOptions());
     StringPiece text(line.data(), std::size_t(line.size()));
     LogRecord record;
@@ -168,7 +206,8 @@ LogRecord logRecord(QByteArrayView line, InfoMessages info)
         !hasPrefix && RE2::PartialMatch(text, unitFileLine)) {
         record.program = QStringLiteral("systemd");
     }
-    const std::optional<QByteArray> inner = unwrapK0sLine(text);
+    const std::optional<QByteArray> inner =
+        text.starts_with("{") ? unwrapJsonLine(text) : unwrapK0sLine(text);
     if (inner) {
         text = StringPiece(inner->constData(), std::size_t(inner->size()));
     }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Parses one log line: klog, logfmt, zap, capnslog, Calico or CoreDNS format, after a journald or CRI prefix;
-// or an event as kubectl prints it. Pure; any thread; lines are untrusted.
+// Parses one log line: klog, logfmt, JSON, zap, capnslog, Calico or CoreDNS format, as journald or a runtime
+// has it; or an event as kubectl prints it. Pure; any thread; lines are untrusted.
 
 #include <QByteArrayView>
 #include <QString>

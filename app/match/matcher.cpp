@@ -5,10 +5,13 @@
 
 #include "core/text/glob.h"
 #include "knowledge/syntaxes.h"
+#include "match/errorchain.h"
+#include "match/logrecord.h"
 #include "match/signaturepatterns.h"
 #include "match/statements.h"
 
 #include <QHash>
+#include <QVarLengthArray>
 
 #include <algorithm>
 #include <numeric>
@@ -29,20 +32,63 @@ bool appliesToProbe(const Signature &signature, const Probe &probe)
     return signature.in.isEmpty() ? isLogSyntax(probe.syntax) : anyGlobMatches(signature.in, probe.id);
 }
 
-/// The `wanted` signatures that `line` reports.
-std::vector<int> matchLine(const SignaturePatterns &patterns, const std::vector<bool> &wanted,
-                           QByteArrayView line)
-{
-    const re2::StringPiece text(line.data(), std::size_t(line.size()));
-    std::vector<int> found = patterns.candidates(line);
-    std::erase_if(found, [&](int signature) {
-        return !wanted[std::size_t(signature)] || !RE2::PartialMatch(text, patterns.compiled(signature));
-    });
-    if (!found.empty() && !isStatement(line)) {
-        found.clear();
+/// Searches the lines of one artifact.
+class LineSearch {
+public:
+    LineSearch(const SignaturePatterns &patterns, const QVector<qsizetype> &signatures)
+        : m_patterns(patterns),
+          m_wanted(patterns.size())
+    {
+        for (const qsizetype signature : signatures) {
+            m_wanted[std::size_t(signature)] = true;
+        }
     }
-    return found;
-}
+
+    /// The wanted signatures that `line` reports.
+    std::vector<int> signaturesOf(QByteArrayView line)
+    {
+        std::vector<int> found = matching(line, {line});
+        for (const int each : mayHaveChain(line) ? ofMessage(logRecord(line).message) : std::vector<int>()) {
+            if (std::ranges::find(found, each) == found.end()) {
+                found.push_back(each);
+            }
+        }
+        return found.empty() || isStatement(line) ? found : std::vector<int>();
+    }
+
+private:
+    /// `all` has the words of all `forms`.
+    std::vector<int> matching(QByteArrayView all, const QVarLengthArray<QByteArrayView> &forms) const
+    {
+        std::vector<int> found = m_patterns.candidates(all);
+        std::erase_if(found, [&](int signature) {
+            return !m_wanted[std::size_t(signature)] || std::ranges::none_of(forms, [&](QByteArrayView form) {
+                return RE2::PartialMatch({form.data(), std::size_t(form.size())},
+                                         m_patterns.compiled(signature));
+            });
+        });
+        return found;
+    }
+
+    /// A log repeats few messages.
+    std::vector<int> ofMessage(const QString &message)
+    {
+        constexpr qsizetype kMaxRemembered = 4'096;
+        if (message.isEmpty() || m_byMessage.contains(message)) {
+            return m_byMessage.value(message);
+        }
+        if (m_byMessage.size() >= kMaxRemembered) {
+            m_byMessage.clear();
+        }
+        const ErrorChain chain(message.toUtf8());
+        return m_byMessage[message] =
+                   matching(chain.forms().join('\n'), {chain.forms().cbegin(), chain.forms().cend()});
+    }
+
+    const SignaturePatterns &m_patterns;
+    std::vector<bool> m_wanted;
+    QHash<QString, std::vector<int>> m_byMessage;
+};
 
 void keepHit(QVector<Hit> &kept, const Hit &hit)
 {
@@ -104,17 +150,14 @@ QVector<SignatureHits> Matcher::match(const Artifact &artifact) const
     if (signatures.isEmpty() || text.isEmpty()) {
         return {};
     }
-    std::vector<bool> wanted(d->patterns.size());
-    for (const qsizetype signature : signatures) {
-        wanted[std::size_t(signature)] = true;
-    }
+    LineSearch search(d->patterns, signatures);
     std::vector<QVector<Hit>> hits(d->patterns.size());
     int number = 1;
     for (qsizetype begin = 0; begin < text.size(); ++number) {
         const qsizetype newline = text.indexOf('\n', begin);
         const qsizetype length = (newline < 0 ? text.size() : newline) - begin;
         const QByteArrayView line = QByteArrayView(text).sliced(begin, std::min(length, kMaxLineLength));
-        for (const int signature : matchLine(d->patterns, wanted, line)) {
+        for (const int signature : search.signaturesOf(line)) {
             keepHit(hits[std::size_t(signature)], {number, begin, length});
         }
         begin += length + 1;
@@ -132,22 +175,24 @@ QMap<QString, QString> Matcher::captures(qsizetype signature, QByteArrayView lin
 {
     constexpr qsizetype kMaxCaptureLength = 400;
     const RE2 &pattern = d->patterns.compiled(int(signature));
-    QMap<QString, QString> result;
-    std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups() + 1));
-    const re2::StringPiece text(line.data(), std::size_t(std::min(line.size(), kMaxLineLength)));
-    if (pattern.NamedCapturingGroups().empty()
-        || !pattern.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))) {
-        return result;
+    if (pattern.NamedCapturingGroups().empty()) {
+        return {};
     }
-    for (const auto &[name, index] : pattern.NamedCapturingGroups()) {
-        const re2::StringPiece &value = groups.at(std::size_t(index));
-        if (value.data()) {
-            result.insert(
-                QString::fromStdString(name),
-                QString::fromUtf8(value.data(), std::min(qsizetype(value.size()), kMaxCaptureLength)));
-        }
+    line = line.first(std::min(line.size(), kMaxLineLength));
+    const auto direct = matchText(pattern, line);
+    auto groups = (direct ? direct : ErrorChain::ofLine(line).match(pattern)).value_or(ChainMatch()).groups;
+    for (QString &value : groups) {
+        value.truncate(kMaxCaptureLength);
     }
-    return result;
+    return groups;
+}
+
+qsizetype Matcher::linksLeft(qsizetype signature, QByteArrayView line) const
+{
+    const RE2 &pattern = d->patterns.compiled(int(signature));
+    line = line.first(std::min(line.size(), kMaxLineLength));
+    const auto inMessage = ErrorChain::ofLine(line).match(pattern);
+    return (inMessage ? inMessage : matchText(pattern, line)).value_or(ChainMatch()).linksLeft;
 }
 
 } // namespace gordian

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Matches all log signatures against an artifact's lines at once. Compiled lazily; const and thread-safe.
+// Matches all log signatures against an artifact's lines at once: against each line as it is, and against the
+// chain of its error (match/errorchain.h). Compiled lazily; const and thread-safe.
 // Bounded: uses the first 16 KiB of a line and keeps the last 20,000 hits per signature and artifact.
 
 #include "core/artifact.h"
@@ -40,6 +41,8 @@ public:
     QVector<SignatureHits> match(const Artifact &artifact) const;
     /// Named groups of `signature` in `line`; decoded, untrusted.
     QMap<QString, QString> captures(qsizetype signature, QByteArrayView line) const;
+    /// How many links of the error in `line` follow what `signature` matches: 0 if it has the innermost.
+    qsizetype linksLeft(qsizetype signature, QByteArrayView line) const;
     /// The signatures matched against the output of `probe`.
     const QVector<qsizetype> &signaturesFor(const QString &probe) const;
 

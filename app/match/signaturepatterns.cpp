@@ -3,6 +3,7 @@
 
 #include "match/signaturepatterns.h"
 
+#include "core/lists.h"
 #include "knowledge/literals.h"
 #include "knowledge/packedknowledge.h"
 
@@ -142,6 +143,13 @@ SignaturePatterns::SignaturePatterns(const QVector<Signature> &signatures)
     : m_signatures(signatures),
       m_prefilter(std::make_unique<Prefilter>(signatures)),
       m_patterns(std::size_t(signatures.size()))
+{
+}
+
+SignaturePatterns::SignaturePatterns(const QVector<ErrorPattern> &errorPatterns)
+    : SignaturePatterns(mapped(errorPatterns, [](const ErrorPattern &each) {
+          return Signature{each.id, {}, each.pattern, {}, {}, false, {}, each.literals};
+      }))
 {
 }
 

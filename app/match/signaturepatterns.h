@@ -3,7 +3,7 @@
 #pragma once
 
 // The patterns of all signatures, each prefiltered by its required literals (knowledge/literals.h) and
-// compiled on first use. Owned by a Matcher. Const and thread-safe.
+// compiled on first use. Owned by a Matcher or a Reader. Const and thread-safe.
 
 #include "knowledge/knowledgebase.h"
 
@@ -34,6 +34,7 @@ class SignaturePatterns {
 
 public:
     explicit SignaturePatterns(const QVector<Signature> &signatures);
+    explicit SignaturePatterns(const QVector<ErrorPattern> &errorPatterns);
     ~SignaturePatterns();
 
     std::size_t size() const { return m_patterns.size(); }

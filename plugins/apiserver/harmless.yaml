@@ -32,3 +32,10 @@ signatures:
       manager listen on 10259 and 10257
     in: ['*']
     pattern: 'http://127\.0\.0\.1:1025[12]/healthz[^\n]*connection refused'
+
+  apiserver.log.dial-canceled:
+    component: apiserver
+    noise: true
+    title: The client canceled a connection attempt that it no longer needed, which says nothing about the server or its name
+    in: ['*']
+    pattern: 'Error while dialing: dial tcp:? [^"]*: operation was canceled'

@@ -25,7 +25,12 @@ signatures:
     component: apiserver
     health: degraded
     title: Aggregated API is not responding
-    pattern: '(?:v\d\w*\.[a-z][\w.-]+ failed with: |message: [\''"]?)(?:failing or missing response|endpoints for service|no response from|service/\S+ in)|failing or missing response from https?://|^v\d\w*\.\S+\s+\S+/\S+\s+False\b|\bFalse \((?:MissingEndpoints|FailedDiscoveryCheck|ServiceNotFound|EndpointsNotFound|ServicePortError|ServiceAccessError|EndpointsAccessError)\)|[Rr]eason: +(?:FailedDiscoveryCheck|MissingEndpoints|ServiceNotFound|EndpointsNotFound)\b'
+    pattern:
+      - '(?:v\d\w*\.[a-z][\w.-]+ failed with: |message: [\''"]?)(?:failing or missing response|endpoints for service|no response from|service/\S+ in)'
+      - 'failing or missing response from https?://'
+      - '^v\d\w*\.\S+\s+\S+/\S+\s+False\b'
+      - '\bFalse \((?:MissingEndpoints|FailedDiscoveryCheck|ServiceNotFound|EndpointsNotFound|ServicePortError|ServiceAccessError|EndpointsAccessError)\)'
+      - '[Rr]eason: +(?:FailedDiscoveryCheck|MissingEndpoints|ServiceNotFound|EndpointsNotFound)\b'
 
   apiserver.log.bad-flag:
     component: apiserver
@@ -58,7 +63,15 @@ signatures:
   apiserver.log.encryption-invalid:
     component: apiserver
     title: Encryption configuration was rejected
-    pattern: 'error while parsing (?:encryption provider configuration )?file|error decoding encryption provider configuration|secret is not of the expected length|[Cc]ould not obtain secret for named key|encryption provider configuration file \S+ is empty|(?:resources|providers)\[\d+\]\.(?:providers|secretbox|aescbc|aesgcm|kms|keys|resources)[^\n]*(?:Invalid|Required|Forbidden|Unsupported)|EncryptionConfig\w*[^\n]*(?:unknown field|cannot unmarshal|no kind|illegal base64)|no kind \\*"EncryptionConfig\w*'
+    pattern:
+      - 'error while parsing (?:encryption provider configuration )?file'
+      - 'error decoding encryption provider configuration'
+      - 'secret is not of the expected length'
+      - '[Cc]ould not obtain secret for named key'
+      - 'encryption provider configuration file \S+ is empty'
+      - '(?:resources|providers)\[\d+\]\.(?:providers|secretbox|aescbc|aesgcm|kms|keys|resources)[^\n]*(?:Invalid|Required|Forbidden|Unsupported)'
+      - 'EncryptionConfig\w*[^\n]*(?:unknown field|cannot unmarshal|no kind|illegal base64)'
+      - 'no kind \\*"EncryptionConfig\w*'
 
   apiserver.log.etcd-timeout:
     component: apiserver

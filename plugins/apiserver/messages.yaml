@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   encryption-key-missing:
     order: 20
     kind: failure
     in: ['*']
     component: apiserver
     quotes: false
-    line: '(?:unable to transform key|failed to decrypt|Internal error occurred).*(?:no matching (?:prefix|key)|identity transformer tried to read encrypted|invalid padding)'
+    pattern: '(?:unable to transform key|failed to decrypt|Internal error occurred).*(?:no matching (?:prefix|key)|identity transformer tried to read encrypted|invalid padding)'
     title: 'The encryption configuration lacks the key that encrypted the stored data'
     object: {flag: --encryption-provider-config, in: kube-apiserver}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'failed calling webhook \W+(?P<object>[\w.-]+).*x509: certificate signed by unknown authority'
+    pattern: 'failed calling webhook \W+(?P<object>[\w.-]+).*x509: certificate signed by unknown authority'
     title: 'The caBundle of the webhook {object} does not match its certificate'
     object: {apiField: clientConfig.caBundle, in: 'Webhook {object}', actual: invalid}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'Forbidden \(user=(?P<object>[^,]+), verb=\w+, resource=nodes, subresource\S*=\W?proxy'
+    pattern: 'Forbidden \(user=(?P<object>[^,]+), verb=\w+, resource=nodes, subresource\S*=\W?proxy'
     title: 'RBAC does not allow {object} to use the kubelet API'
     object: {apiObject: 'User {object}'}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'failed to allocate a (?P<object>serviceIP|nodePort): range is full'
+    pattern: 'failed to allocate a (?P<object>serviceIP|nodePort): range is full'
     title: 'The {object} range is exhausted'
     object: {resource: '{object}', actual: full}
     steps:
@@ -58,7 +58,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'service-cluster-ip-range\S* is too large|specified service subnet is too large'
+    pattern: 'service-cluster-ip-range\S* is too large|specified service subnet is too large'
     title: 'The Service CIDR is too large'
     object: {flag: --service-cluster-ip-range, in: kube-apiserver}
     steps:
@@ -71,7 +71,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'loading audit policy file: (?:failed decoding|loaded illegal policy|unknown group version|\[?rules\[)'
+    pattern: 'loading audit policy file: (?:failed decoding|loaded illegal policy|unknown group version|\[?rules\[)'
     title: 'The audit policy file is invalid'
     object: {flag: --audit-policy-file, in: kube-apiserver}
     steps:
@@ -84,7 +84,7 @@ errors:
     in: ['*']
     component: apiserver
     quotes: false
-    line: 'x509: certificate relies on legacy Common Name field'
+    pattern: 'x509: certificate relies on legacy Common Name field'
     title: 'The server certificate has only a Common Name and no SAN'
     object: {setting: subjectAltName, actual: missing}
     steps:

@@ -20,7 +20,7 @@ questions:
         - seen apiserver.text.no-control-plane
         - seen kubelet.text.awaits-api
         - seen apiserver.text.unwell
-    ask: for c in kube-apiserver etcd; do crictl logs --tail 50 $(crictl ps -a --name $c -q | head -n 1); done; journalctl -u containerd -n 50 --no-pager
+    ask: for c in kube-apiserver etcd; do ls -t /var/log/pods/kube-system_$c-*/$c/*.log | head -n 1 | xargs -r tail -v -n 30; done; journalctl -u containerd -n 50 --no-pager
     reason: what the API server and etcd last logged, or why the runtime could not start them
 
   api-address:
@@ -136,7 +136,14 @@ signatures:
     health: healthy
     title: API server responds with errors
     in: ['*']
-    pattern: 'Error from server \((?:ServiceUnavailable|InternalError|Timeout)\)|Unable to connect to the server: (?:unexpected )?EOF|an error on the server \(|kube-apiserver-\S+ +0/1 |restarting failed container[= ](?:etcd|kube-apiserver) |(?i:\b(?:etcd|api.?server)\b[^.\n]{0,50}(?:(?:n.t|not|fails to) start|keeps (?:restart|crash)))|error creating storage factory'
+    pattern:
+      - 'Error from server \((?:ServiceUnavailable|InternalError|Timeout)\)'
+      - 'Unable to connect to the server: (?:unexpected )?EOF'
+      - 'an error on the server \('
+      - 'kube-apiserver-\S+ +0/1 '
+      - 'restarting failed container[= ](?:etcd|kube-apiserver) '
+      - '(?i:\b(?:etcd|api.?server)\b[^.\n]{0,50}(?:(?:n.t|not|fails to) start|keeps (?:restart|crash)))'
+      - 'error creating storage factory'
 
   apiserver.text.no-supervisor:
     component: apiserver

@@ -7,7 +7,13 @@ signatures:
   certificates.client.unknown-authority:
     component: certificates
     title: kubectl does not trust the server certificate
-    pattern: '(?:[Uu]nable to connect to the server|couldn.t get current server API group list: Get \\*"https://\S+|^error: [^\n]*|[Ff]ailed to list bootstrap tokens: Get \\*"?https://\S+|Kubernetes cluster unreachable: Get \\*"https://\S+|^Error: [^\n]*): [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+    pattern:
+      - '[Uu]nable to connect to the server: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+      - 'couldn.t get current server API group list: Get \\*"https://\S+: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+      - '^error: [^\n]*: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+      - '[Ff]ailed to list bootstrap tokens: Get \\*"?https://\S+: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+      - 'Kubernetes cluster unreachable: Get \\*"https://\S+: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
+      - '^Error: [^\n]*: [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
 
   certificates.files.expired:
     component: certificates
@@ -35,7 +41,11 @@ signatures:
   certificates.log.etcd-client-expired:
     component: certificates
     title: etcd rejects an expired client certificate
-    pattern: 'rejected connection (?:on client|from)[^\n]*certificate has expired or is not yet valid: current time \S+ is after|\"rejected connection\"[^\n]*client(?:''s)? certificate: x509: certificate has expired|failure loading apiserver-etcd-client certificate: [^\n]*expired|(?::2379|handshake failed|server preface)[^\n]*remote error: tls: expired certificate'
+    pattern:
+      - 'rejected connection (?:on client|from)[^\n]*certificate has expired or is not yet valid: current time \S+ is after'
+      - '\"rejected connection\"[^\n]*client(?:''s)? certificate: x509: certificate has expired'
+      - 'failure loading apiserver-etcd-client certificate: [^\n]*expired'
+      - '(?::2379|handshake failed|server preface)[^\n]*remote error: tls: expired certificate'
 
   certificates.log.etcd-client-refused:
     component: certificates
@@ -56,7 +66,9 @@ signatures:
   certificates.log.etcd-wrong-name:
     component: certificates
     title: The address the client connects to is missing from the etcd certificate SANs
-    pattern: '(?::2379|:2380|authentication handshake failed|health check for peer|prober detected|rejected connection)[^\n]*(?:x509: certificate is valid for|x509: certificate is not valid for any names|doesn.t contain any IP SANs|does not match any of DNSNames)|\betcd(?:\[\d+\])?: [^\n]*(?:x509: certificate is valid for|doesn.t contain any IP SANs)'
+    pattern:
+      - '(?::2379|:2380|authentication handshake failed|health check for peer|prober detected|rejected connection)[^\n]*(?:x509: certificate is valid for|x509: certificate is not valid for any names|doesn.t contain any IP SANs|does not match any of DNSNames)'
+      - '\betcd(?:\[\d+\])?: [^\n]*(?:x509: certificate is valid for|doesn.t contain any IP SANs)'
 
   certificates.log.expired:
     component: certificates

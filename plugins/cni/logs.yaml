@@ -7,7 +7,12 @@ signatures:
   cni.calico.autodetected-wrong:
     component: network
     title: Calico autodetected an IP address that other nodes cannot reach
-    pattern: 'Using autodetected IPv[46] address (?:on interface (?:docker\w*|br-\w+|virbr\w*|weave|cni\w*|flannel\S*|kube-ipvs0|nodelocaldns|cali\w+|tunl\w*|vxlan\S*|lxc\w*|lxdbr\w*|vmnet\w*|vboxnet\w*|podman\w*|zt\w+|tailscale\w*|wg\w*|dummy\w*|cilium\w*|veth\w*): (?P<addr>\S+)|(?:(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01]))/\d+ on|on interface \S+: (?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01])\b)|IPv[46] address \S+ discovered on interface (?:docker\w*|br-\w+|virbr\w*|weave|cni\w*|flannel\S*|kube-ipvs0|nodelocaldns|cali\w+|tunl\w*|vxlan\S*|lxc\w*|lxdbr\w*|vmnet\w*|vboxnet\w*|podman\w*|zt\w+|tailscale\w*|wg\w*|dummy\w*|cilium\w*|veth\w*)|projectcalico\.org/(?:IPv4Address|IPv4IPIPTunnelAddr)\S*:\s*"?(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01])|BGPIPv4Address.{0,20}(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01])'
+    pattern:
+      - 'Using autodetected IPv[46] address on interface {term.virtual-interface}: (?P<addr>\S+)'
+      - 'Using autodetected IPv[46] address (?:{term.host-only-address}/\d+ on|on interface \S+: {term.host-only-address}\b)'
+      - 'IPv[46] address \S+ discovered on interface (?:docker\w*|br-\w+|virbr\w*|weave|cni\w*|flannel\S*|kube-ipvs0|nodelocaldns|cali\w+|tunl\w*|vxlan\S*|lxc\w*|lxdbr\w*|vmnet\w*|vboxnet\w*|podman\w*|zt\w+|tailscale\w*|wg\w*|dummy\w*|cilium\w*|veth\w*)'
+      - 'projectcalico\.org/(?:IPv4Address|IPv4IPIPTunnelAddr)\S*:\s*"?(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01])'
+      - 'BGPIPv4Address.{0,20}(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01])'
 
   cni.calico.bgp-down:
     component: network
@@ -38,7 +43,9 @@ signatures:
   cni.cilium.api-by-service:
     component: cni
     title: Cilium cannot reach the API server at its Service IP
-    pattern: '(?:[Uu]nable to contact k8s api-server|Establishing connection to apiserver|Start hook failed|Unable to (?:initialize|connect to) Kubernetes (?:subsystem|API)|failed to start: Get|k8s-client).{0,200}https://(?:10\.\d+\.\d+\.1|172\.\d+\.\d+\.1|192\.168\.\d+\.1|100\.64\.0\.1|\[fd[0-9a-f:]+\]):443\S*.{0,160}(?:i/o timeout|no route to host|connection refused|operation not permitted|network is unreachable|deadline exceeded)|(?:cilium|Cilium)\S*.{0,120}dial tcp (?P<addr>\S+:443): (?:i/o timeout|(?:connect|getsockopt): )'
+    pattern:
+      - '{term.cilium-first-request}.{0,200}https://(?:10\.\d+\.\d+\.1|172\.\d+\.\d+\.1|192\.168\.\d+\.1|100\.64\.0\.1|\[fd[0-9a-f:]+\]):443\S*.{0,160}(?:i/o timeout|no route to host|connection refused|operation not permitted|network is unreachable|deadline exceeded)'
+      - '(?:cilium|Cilium)\S*.{0,120}dial tcp (?P<addr>\S+:443): (?:i/o timeout|(?:connect|getsockopt): )'
 
   cni.cilium.no-api:
     component: cni
@@ -80,7 +87,7 @@ signatures:
   cni.log.network-program-not-in-foreign-dir:
     component: runtime
     title: Runtime looks for the main network plugin outside /opt/cni/bin and cannot find it
-    pattern: '[Ff]ailed to find plugin \\*["\''](?P<plugin>calico|calico-ipam|flannel|cilium-cni|weave-net|weave-ipam|antrea|kube-ovn|aws-cni|multus|multus-shim|azure-vnet|canal|istio-cni|whereabouts|ovn-k8s-cni-overlay|kube-router)\\*["\''] in path \[(?P<path>/(?:[a-np-z]|o[a-oq-z]|opt/(?:[abd-z]|c[a-mo-z]))[^ \]]*(?: /(?:[a-np-z]|o[a-oq-z]|opt/(?:[abd-z]|c[a-mo-z]))[^ \]]*)*)\]'
+    pattern: '[Ff]ailed to find plugin \\*["\''](?P<plugin>{term.cni-program})\\*["\''] in path \[(?P<path>/(?:[a-np-z]|o[a-oq-z]|opt/(?:[abd-z]|c[a-mo-z]))[^ \]]*(?: /(?:[a-np-z]|o[a-oq-z]|opt/(?:[abd-z]|c[a-mo-z]))[^ \]]*)*)\]'
 
   cni.log.no-addresses:
     component: cni
@@ -151,7 +158,18 @@ signatures:
   cni.log.version-refused:
     component: runtime
     title: A CNI plugin does not support the config version
-    pattern: incompatible CNI versions|cannot convert version \[[^\]]*\] to \d|plugin version does not allow STATUS|(?:plugin|network) \S+ does not support config version \\*"[\d.]+|(?:unsupported|unknown) CNI (?:result )?(?:version|Version)|CNI version \\*"?[\d.]+\\*"? (?:is )?not supported|unsupported CNI result|result type supports \[[^\]]*\] but unknown CNIVersion|cniVersion .{0,30}(?:not supported|unsupported)|plugin supports \[\\*"0\.1\.0|\b(?:CNI|cni)\b.{0,60}\bversion\b.{0,30}(?:not supported|unsupported|incompatible)
+    pattern:
+      - 'incompatible CNI versions'
+      - 'cannot convert version \[[^\]]*\] to \d'
+      - 'plugin version does not allow STATUS'
+      - '(?:plugin|network) \S+ does not support config version \\*"[\d.]+'
+      - '(?:unsupported|unknown) CNI (?:result )?(?:version|Version)'
+      - 'CNI version \\*"?[\d.]+\\*"? (?:is )?not supported'
+      - 'unsupported CNI result'
+      - 'result type supports \[[^\]]*\] but unknown CNIVersion'
+      - 'cniVersion .{0,30}(?:not supported|unsupported)'
+      - 'plugin supports \[\\*"0\.1\.0'
+      - '\b(?:CNI|cni)\b.{0,60}\bversion\b.{0,30}(?:not supported|unsupported|incompatible)'
 
   cni.multus.no-file:
     component: runtime
@@ -188,7 +206,10 @@ signatures:
     health: healthy
     title: A non-default CNI config directory is set
     in: [runtime.config*, runtime.crio-config, runtime.cri-info, kubelet.flags, kubelet.unit-files]
-    pattern: '^\s*(?:conf_dir|network_dir)\s*=\s*[''"](?P<dir>/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:''"\\,\]]*)[''"]|--cni-conf-dir[= ]"?/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:"\\,\]]*|"(?:NetworkPluginConfDir|networkPluginConfDir|confDir)":\s*"/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:"\\,\]]*'
+    pattern:
+      - '^\s*(?:conf_dir|network_dir)\s*=\s*[''"](?P<dir>/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:''"\\,\]]*)[''"]'
+      - '--cni-conf-dir[= ]"?/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:"\\,\]]*'
+      - '"(?:NetworkPluginConfDir|networkPluginConfDir|confDir)":\s*"/(?:[a-df-z]|e[a-su-z]|etc/(?:[abd-z]|c[a-mo-z])|etc/cni/(?:[a-mo-z]|n[a-df-z])|etc/cni/net\.d/\w)[^\s:"\\,\]]*'
 
   cni.text.conf-in-default-dir:
     component: cni
@@ -221,3 +242,8 @@ signatures:
     health: healthy
     title: The pasted text mentions the Tigera operator
     pattern: tigera|operator\.tigera\.io
+
+terms:
+  virtual-interface: 'docker\w*|br-\w+|virbr\w*|weave|cni\w*|flannel\S*|kube-ipvs0|nodelocaldns|cali\w+|tunl\w*|vxlan\S*|lxc\w*|lxdbr\w*|vmnet\w*|vboxnet\w*|podman\w*|zt\w+|tailscale\w*|wg\w*|dummy\w*|cilium\w*|veth\w*'
+  cilium-first-request: '[Uu]nable to contact k8s api-server|Establishing connection to apiserver|Start hook failed|Unable to (?:initialize|connect to) Kubernetes (?:subsystem|API)|failed to start: Get|k8s-client'
+  cni-program: 'calico|calico-ipam|flannel|cilium-cni|weave-net|weave-ipam|antrea|kube-ovn|aws-cni|multus|multus-shim|azure-vnet|canal|istio-cni|whereabouts|ovn-k8s-cni-overlay|kube-router'

@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   cni-directory-denied:
     order: 20
     kind: failure
     in: ['*']
     component: cni
     quotes: false
-    line: 'cannot create regular file \W/hostbin/\S+ Permission denied'
+    pattern: 'cannot create regular file \W/hostbin/\S+ Permission denied'
     title: 'Cilium cannot write to {path.cni-programs}, usually because root is not its owner'
     object: {file: '{path.cni-programs}'}
     steps:
@@ -20,7 +20,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: '(?:could not add IP address|failed to add IP addr).* to \S+ permission denied|failed \(add\).*/proc/sys/net/ipv6/\S+ no such file'
+    pattern: '(?:could not add IP address|failed to add IP addr).* to \S+ permission denied|failed \(add\).*/proc/sys/net/ipv6/\S+ no such file'
     title: 'The CNI plugin configures IPv6, but IPv6 is disabled on the node'
     object: {sysctl: net.ipv6.conf.default.disable_ipv6}
     steps:
@@ -34,7 +34,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'failed to (?:make|create) (?P<object>veth|bridge|macvlan|ipvlan)\b.*: operation not supported'
+    pattern: 'failed to (?:make|create) (?P<object>veth|bridge|macvlan|ipvlan)\b.*: operation not supported'
     title: 'The {object} kernel module is not available'
     object: {module: '{object}', actual: missing}
     steps:
@@ -48,7 +48,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'to bridge (?P<object>\S+): exchange full'
+    pattern: 'to bridge (?P<object>\S+): exchange full'
     title: 'The bridge {object} has reached its limit of 1023 ports'
     object: {link: '{object}', actual: full}
     steps:
@@ -61,7 +61,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'failed to lookup master \W*(?P<object>[\w.-]+)\W+Link not found'
+    pattern: 'failed to lookup master \W*(?P<object>[\w.-]+)\W+Link not found'
     title: 'The master interface {object} does not exist on the node'
     object: {link: '{object}', actual: missing}
     steps:
@@ -75,7 +75,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'Error adding route to .*Gw: .*network is unreachable|NAT, which is not supported by host-gw'
+    pattern: 'Error adding route to .*Gw: .*network is unreachable|NAT, which is not supported by host-gw'
     title: 'The Flannel host-gw backend has no direct layer 2 path between the nodes'
     object: {setting: Backend.Type, in: net-conf.json, actual: host-gw}
     steps:
@@ -88,7 +88,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'FATAL: Module vxlan not found'
+    pattern: 'FATAL: Module vxlan not found|creating device cilium_vxlan: operation not supported'
     title: 'The vxlan kernel module is not available'
     object: {module: vxlan, actual: missing}
     steps:
@@ -102,7 +102,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'route to destination (?P<object>\S+) contains gateway \S+ must be directly reachable'
+    pattern: 'route to destination (?P<object>\S+) contains gateway \S+ must be directly reachable'
     title: 'Cilium uses direct node routes, but {object} is behind a gateway'
     object: {setting: auto-direct-node-routes, in: ConfigMap cilium-config, actual: 'true'}
     steps:
@@ -115,7 +115,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: '[Uu]nable to determine direct routing device'
+    pattern: '[Uu]nable to determine direct routing device'
     title: 'Cilium cannot select an interface for direct routing'
     object: {setting: direct-routing-device, in: ConfigMap cilium-config}
     steps:

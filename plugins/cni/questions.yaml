@@ -16,6 +16,11 @@ questions:
     if: seen cni.text.of-calico
     ask: 'kubectl get tigerastatus; kubectl get pods -A -o wide | grep -E "calico|tigera"; kubectl get ippools -o yaml; ip route'
     reason: which Calico component is not ready, and whether the IP pools and encapsulation suit the node network
+  cilium-kernel:
+    order: 12
+    if: seen cilium-kernel-feature-missing
+    ask: 'uname -r; systemd-detect-virt; sysctl net.core.bpf_jit_harden kernel.kptr_restrict; cilium version'
+    reason: whether the kernel is too old, hardened or shared with a container host
   cilium-state:
     order: 26
     if: seen cni.text.of-cilium

@@ -29,14 +29,21 @@ signatures:
     health: degraded
     title: 'Pod traffic between nodes fails'
     in: [host.units]
-    pattern: '(?i)\bpods?\b[^.]{0,60}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)[^.]{0,60}(?:(?:other|another|different|remote|across|between) (?:the |two )?(?:worker )?(?:node|worker|host)|(?:cross|inter).(?:node|host))|(?:(?:other|another|different|remote|across|between) (?:the |two )?(?:worker )?(?:node|worker|host)|(?:cross|inter).(?:node|host))[^.]{0,60}(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken))|(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)[^.]{0,30}\bpods? (?:running )?(?:on|in|from) (?:an? |the )?(?:(?:other|another|different|remote|across|between) (?:the |two )?(?:worker )?(?:node|worker|host)|(?:cross|inter).(?:node|host))|(?:cross|inter).node[^.]{0,50}(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|only (?:\w+ ){0,2}(?:on|from) the (?:same )?node (?:where|that|on which|running|hosting)|(?:под|Под)\S* на (?:разных|друг\S+) (?:нод|узл).{0,40}не |\b63 ?s(?:econds?)?\b.{0,60}(?:other|different) node|跨(?:节点|主机).{0,30}(?:不通|无法|超时)'
+    pattern:
+      - '(?i)(?:cross|inter).node[^.]{0,50}(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)'
+      - '(?i)only (?:\w+ ){0,2}(?:on|from) the (?:same )?node (?:where|that|on which|running|hosting)'
+      - '(?i)(?:под|Под)\S* на (?:разных|друг\S+) (?:нод|узл).{0,40}не '
+      - '(?i)\b63 ?s(?:econds?)?\b.{0,60}(?:other|different) node'
+      - '(?i)跨(?:节点|主机).{0,30}(?:不通|无法|超时)'
 
   cni.text.pod-egress:
     component: cni
     health: healthy
     title: 'Pods cannot reach external addresses'
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern: '(?i)\bpods?\b[^.]{0,40}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|\bno\b)[^.]{0,30}(?:internet|outside|external (?:ip|network|host|addr)|8\.8\.8\.8)|no internet[^.]{0,30}\bpods?\b'
+    pattern:
+      - '(?i)\bpods?\b[^.]{0,40}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|\bno\b)[^.]{0,30}(?:internet|outside|external (?:ip|network|host|addr)|8\.8\.8\.8)'
+      - '(?i)no internet[^.]{0,30}\bpods?\b'
 
   cni.text.flannel-tunnel:
     component: cni

@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   pod-cidr-too-small:
     order: 20
     kind: failure
     in: ['*']
     component: controller-manager
     quotes: false
-    line: 'mask size of cluster CIDR must be less than|size of podSubnet with mask \d+ is smaller than'
+    pattern: 'mask size of cluster CIDR must be less than|size of podSubnet with mask \d+ is smaller than'
     title: 'The pod CIDR is smaller than the subnet of a single node'
     object: {flag: --cluster-cidr, in: kube-controller-manager}
     steps:

@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   corefile-rejected:
     order: 20
     kind: failure
     in: ['*']
     component: coredns
     quotes: false
-    line: '(?P<object>Corefile:\d+) - (?:Error during parsing|Syntax error)'
+    pattern: '(?P<object>Corefile:\d+) - (?:Error during parsing|Syntax error)'
     title: 'CoreDNS rejects the directive at {object}'
     object: {apiField: data.Corefile, in: ConfigMap kube-system/coredns, actual: invalid}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'plugin/forward: no nameservers found'
+    pattern: 'plugin/forward: no nameservers found'
     title: 'The resolv.conf that CoreDNS gets from the node has no nameserver'
     object: {setting: nameserver, in: resolv.conf, actual: missing}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'listen (?:tcp|udp) \S*:53: bind: permission denied|exec /coredns: operation not permitted'
+    pattern: 'listen (?:tcp|udp) \S*:53: bind: permission denied|exec /coredns: operation not permitted'
     title: 'CoreDNS runs without an effective NET_BIND_SERVICE capability'
     object: {apiField: securityContext.capabilities, in: Deployment kube-system/coredns}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'serviceaccount:kube-system:coredns\W+cannot (?:list|watch) (?:resource \W+)?(?P<object>\w+)'
+    pattern: 'serviceaccount:kube-system:coredns\W+cannot (?:list|watch) (?:resource \W+)?(?P<object>\w+)'
     title: 'RBAC does not allow CoreDNS to read {object}'
     object: {apiObject: 'ClusterRole system:coredns'}
     steps:
@@ -58,7 +58,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'plugin/kubernetes.*v1beta1\.EndpointSlice: the server could not find'
+    pattern: 'plugin/kubernetes.*v1beta1\.EndpointSlice: the server could not find'
     title: 'This CoreDNS version needs an EndpointSlice API that was removed'
     object: {image: coredns}
     steps:
@@ -71,7 +71,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'plugin/errors: .*dns: (?:overflow\w* (?:unpacking|header)|buffer size too small)'
+    pattern: 'plugin/errors: .*dns: (?:overflow\w* (?:unpacking|header)|buffer size too small)'
     title: 'The upstream DNS server sends oversized UDP responses'
     object: {setting: forward, in: Corefile}
     steps:
@@ -84,7 +84,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'plugin/errors: .*concurrent queries exceeded maximum'
+    pattern: 'plugin/errors: .*concurrent queries exceeded maximum'
     title: 'CoreDNS has reached max_concurrent of the forward plugin'
     object: {setting: forward.max_concurrent, in: Corefile}
     steps:
@@ -97,7 +97,7 @@ errors:
     in: ['*']
     component: coredns
     quotes: false
-    line: 'plugin/forward: not an IP address or file: \W*(?P<object>[\w./-]+)'
+    pattern: 'plugin/forward: not an IP address or file: \W*(?P<object>[\w./-]+)'
     title: 'The Corefile forwards to {object}, which is neither an IP address nor a file'
     object: {setting: forward, in: Corefile, actual: '{object}'}
     steps:
@@ -110,7 +110,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'kubelet does not have ClusterDNS IP configured'
+    pattern: 'kubelet does not have ClusterDNS IP configured'
     title: 'kubelet clusterDNS is not set'
     object: {setting: clusterDNS, in: '{path.kubelet-config}', actual: missing}
     steps:

@@ -24,7 +24,23 @@ signatures:
   etcd.log.corrupt:
     component: etcd
     title: etcd cannot read its data
-    pattern: '[Ff]ailed to open database.*(?:invalid|checksum|too small|version mismatch)|invalid database|freepages: failed to get all reachable pages|bbolt\.\(\*DB\)\.freepages|page \d+ already freed|Page expected to be: \d+, but self identifies as|walpb: crc mismatch|wal: crc mismatch|[Ff]ailed to find database snapshot file|recovering backend from snapshot error|[Ff]ailed to recover v3 backend|database file \([^)]*\) (?:does not match|index)|(?:\bdb|snap\w*|wal|bolt\w*|etcd\w*)\b[^\n]*checksum mismatch\b|snap: snapshot file doesn.t exist|wal: max entry size limit exceeded|unexpected fault address'
+    pattern:
+      - '[Ff]ailed to open database.*(?:invalid|checksum|too small|version mismatch)'
+      - 'invalid database'
+      - 'freepages: failed to get all reachable pages'
+      - 'bbolt\.\(\*DB\)\.freepages'
+      - 'page \d+ already freed'
+      - 'Page expected to be: \d+, but self identifies as'
+      - 'walpb: crc mismatch'
+      - 'wal: crc mismatch'
+      - '[Ff]ailed to find database snapshot file'
+      - 'recovering backend from snapshot error'
+      - '[Ff]ailed to recover v3 backend'
+      - 'database file \([^)]*\) (?:does not match|index)'
+      - '(?:\bdb|snap\w*|wal|bolt\w*|etcd\w*)\b[^\n]*checksum mismatch\b'
+      - 'snap: snapshot file doesn.t exist'
+      - 'wal: max entry size limit exceeded'
+      - 'unexpected fault address'
 
   etcd.log.crc:
     component: etcd
@@ -107,7 +123,17 @@ signatures:
   etcd.log.stale-member:
     component: etcd
     title: The etcd member list still includes a node that no longer exists
-    pattern: 'error execution phase (?:check-etcd|(?:control-plane-join/etcd|etcd-join)[^\n]*(?:unhealthy cluster|too many learner|not enough started))\b|etcd cluster is not healthy: |[Ff]ailed to dial endpoint https://\S+ with maintenance client|[Pp]eer ?URLs? already exists|^[0-9a-f]{6,16}, unstarted, ?,|\|\s*unstarted\s*\||has already been bootstrapped|member count is unequal|unmatched member while checking PeerURLs|PeerURLs. no match found for existing member'
+    pattern:
+      - 'error execution phase (?:check-etcd|(?:control-plane-join/etcd|etcd-join)[^\n]*(?:unhealthy cluster|too many learner|not enough started))\b'
+      - 'etcd cluster is not healthy: '
+      - '[Ff]ailed to dial endpoint https://\S+ with maintenance client'
+      - '[Pp]eer ?URLs? already exists'
+      - '^[0-9a-f]{6,16}, unstarted, ?,'
+      - '\|\s*unstarted\s*\|'
+      - 'has already been bootstrapped'
+      - 'member count is unequal'
+      - 'unmatched member while checking PeerURLs'
+      - 'PeerURLs. no match found for existing member'
 
   etcd.log.terminated:
     component: etcd

@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   etcd-downgraded:
     order: 20
     kind: failure
     in: ['*']
     component: etcd
     quotes: false
-    line: 'invalid downgrade; server version is lower|cluster cannot be downgraded \(current version'
+    pattern: 'invalid downgrade; server version is lower|cluster cannot be downgraded \(current version'
     title: 'The etcd version is older than the version of its data'
     object: {program: etcd}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: etcd
     quotes: false
-    line: 'detected disallowed custom content in v2store|illegal v2store content'
+    pattern: 'detected disallowed custom content in v2store|illegal v2store content'
     title: 'etcd 3.6 does not start with data in the v2 store'
     object: {file: '{path.etcd-data}'}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: etcd
     quotes: false
-    line: 'etcd on unsupported (?:platform without|architecture since ETCD_UNSUPPORTED_ARCH is not)'
+    pattern: 'etcd on unsupported (?:platform without|architecture since ETCD_UNSUPPORTED_ARCH is not)'
     title: 'This etcd version does not support the CPU architecture'
     object: {program: etcd}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: etcd
     quotes: false
-    line: 'etcdserver: request is too large'
+    pattern: 'etcdserver: request is too large'
     title: 'The object exceeds the etcd request size limit'
     object: {flag: --max-request-bytes, in: etcd}
     steps:
@@ -58,7 +58,7 @@ errors:
     in: ['*']
     component: etcd
     quotes: false
-    line: 'snapshot missing hash but --skip-hash-check=false'
+    pattern: 'snapshot missing hash but --skip-hash-check=false'
     title: 'The snapshot has no hash: it is truncated or was copied from a data directory'
     object: {resource: etcd snapshot}
     steps:

@@ -1,5 +1,5 @@
 # The words for a change that is a likely cause. The engine chooses by ID, and drops "({node})" for an API object.
-errors:
+problems:
   change-of-value:
     kind: change
     title: '{object} ({node}) was changed from {expected} to {actual}'

@@ -1,10 +1,10 @@
 # Dependencies on the node. Each line of current state is a fault only if `error` matches a current symptom.
-errors:
+signatures:
   file-immutable:
     order: 10
     kind: dependency
     in: [host.places]
-    line: '^-{4,5}[ia][\w-]{8,} (?P<object>/\S+)$'
+    pattern: '^-{4,5}[ia][\w-]{8,} (?P<object>/\S+)$'
     error: '{object}\S* operation not permitted'
     title: '{object} has the immutable or append-only attribute (chattr)'
     object: {file: '{object}'}
@@ -18,7 +18,7 @@ errors:
     order: 11
     kind: dependency
     in: [host.places]
-    line: '^-..-..-..-\S* .* (?P<object>/\S*(?:bin|cni|libexec)/\S+)$'
+    pattern: '^-..-..-..-\S* .* (?P<object>/\S*(?:bin|cni|libexec)/\S+)$'
     error: '{object}\W+[Pp]ermission denied'
     title: '{object} is not executable'
     object: {file: '{object}'}
@@ -31,7 +31,7 @@ errors:
     order: 12
     kind: dependency
     in: [host.places]
-    line: '^-[rwx-]{9}\S* .* (?P<object>/\S+)$'
+    pattern: '^-[rwx-]{9}\S* .* (?P<object>/\S+)$'
     error: '{object}\S* not a directory'
     title: '{object} is a file, but must be a directory'
     object: {file: '{object}'}
@@ -43,7 +43,7 @@ errors:
     order: 13
     kind: dependency
     in: [host.places]
-    line: '^l[rwx]{9}\S* .* (?P<object>/\S+) -> (?P<detail>\S+)$'
+    pattern: '^l[rwx]{9}\S* .* (?P<object>/\S+) -> (?P<detail>\S+)$'
     error: '{object}\W+(?:no such file|file exists|too many levels)'
     title: '{object} is a broken symlink to {detail}'
     object: {file: '{object}', actual: '-> {detail}'}
@@ -56,7 +56,7 @@ errors:
     order: 14
     kind: dependency
     in: ['*.unit-files']
-    line: '^(?P<object>(?:InaccessiblePaths|ReadOnlyPaths|TemporaryFileSystem|NoExecPaths)=-?(?P<path>/[^\s:]+).*)'
+    pattern: '^(?P<object>(?:InaccessiblePaths|ReadOnlyPaths|TemporaryFileSystem|NoExecPaths)=-?(?P<path>/[^\s:]+).*)'
     error: '{path}\S* (?:no such file|permission denied|read-only)'
     title: 'The {component} unit restricts access to a required path: {object}'
     object: {setting: '{object}', in: '{component}'}
@@ -70,7 +70,7 @@ errors:
     kind: dependency
     in: [host.changes]
     suspected: true
-    line: '^\S+ changed (?P<object>/\S+\.timer|/etc/cron\.d/\S+|/usr/local/s?bin/\S+)$'
+    pattern: '^\S+ changed (?P<object>/\S+\.timer|/etc/cron\.d/\S+|/usr/local/s?bin/\S+)$'
     unless: '/(?:kube[a-z]+|containerd\S*|runc|crictl|ctr|etcd\w*)$'
     error: 'ended=Error exit=137|code=killed'
     title: '{component} keeps being killed; script or scheduled job {object} was recently added or changed'
@@ -84,7 +84,7 @@ errors:
     order: 9
     kind: dependency
     in: [host.places]
-    line: '^mount (?P<path>/\S+) (?P<object>/\S*) \S*\bnoexec\b'
+    pattern: '^mount (?P<path>/\S+) (?P<object>/\S*) \S*\bnoexec\b'
     error: '(?:exec|spawning|executable)\W+{path}\W+[Pp]ermission denied'
     title: '{object} is mounted noexec, so {path} cannot run'
     object: {mount: '{object}', actual: noexec}
@@ -97,7 +97,7 @@ errors:
     order: 9
     kind: dependency
     in: [host.places]
-    line: '^mount (?P<path>/\S+) (?P<object>/\S*) ro\b'
+    pattern: '^mount (?P<path>/\S+) (?P<object>/\S*) ro\b'
     error: '{path}\S* read-only file system'
     title: '{object} is mounted read-only'
     object: {mount: '{object}', actual: ro}
@@ -110,7 +110,7 @@ errors:
     order: 15
     kind: dependency
     in: [host.suspended]
-    line: '^lock (?P<detail>\d+ \S+) (?P<object>/\S+/member/(?:snap/db|wal/\S+))$'
+    pattern: '^lock (?P<detail>\d+ \S+) (?P<object>/\S+/member/(?:snap/db|wal/\S+))$'
     unless: '^lock \d+ (?:etcd|k3s\S*) '
     error: '^etcd\.'
     title: 'Another process holds a lock on {object}: PID {detail}'
@@ -125,7 +125,7 @@ errors:
     kind: dependency
     in: [network.listeners]
     suspected: true
-    line: '\bLISTEN\s.*?:(?P<port>\d+)\s.*users:\(\((?P<object>"[^"]+",pid=\d+)'
+    pattern: '\bLISTEN\s.*?:(?P<port>\d+)\s.*users:\(\((?P<object>"[^"]+",pid=\d+)'
     unless: 'users:\(\("(?:kube|etcd|k3s|k0s|rke2|containerd|crio|coredns)'
     error: 'listen tcp\d? \S*:{port}: bind: address already in use'
     title: 'Another process is listening on port {port}: {object}'
@@ -140,7 +140,7 @@ errors:
     kind: dependency
     in: [host.kernel-log]
     suspected: true
-    line: 'fork rejected by pids controller in \S*?(?P<object>kubepods[\w.-]*(?:/[\w.-]+)??)/[\w-]*pod(?P<uid>[0-9a-f]{8})'
+    pattern: 'fork rejected by pids controller in \S*?(?P<object>kubepods[\w.-]*(?:/[\w.-]+)??)/[\w-]*pod(?P<uid>[0-9a-f]{8})'
     error: 'PodSandbox.*\b{uid}.*OCI runtime create failed'
     title: 'A PID limit (TasksMax or podPidsLimit) prevents a pod from starting in {object} on {node}'
     object: {setting: pids.max, in: '{object}'}
@@ -154,7 +154,7 @@ errors:
     order: 9
     kind: dependency
     in: [host.places]
-    line: '^-{4,5}[ia][\w-]{8,} (?P<object>/\S+/member/(?:snap/db|wal/\S+))$'
+    pattern: '^-{4,5}[ia][\w-]{8,} (?P<object>/\S+/member/(?:snap/db|wal/\S+))$'
     error: '^etcd\.|{object}\S* operation not permitted'
     title: '{object} has the immutable or append-only attribute (chattr)'
     object: {file: '{object}'}

@@ -1,9 +1,9 @@
 # Log lines in which a running process reports that it cannot do its job, for any reason.
-errors:
+signatures:
   cannot-list-containers:
     order: 60
     kind: duty
-    line: '(?:ListPodSandbox|ListContainers|Status) .*from runtime service failed|GenericPLEG: Unable to retrieve pods'
+    pattern: '(?:ListPodSandbox|ListContainers|Status) .*from runtime service failed|GenericPLEG: Unable to retrieve pods'
     unless: 'NotFound|not found|No such container'
     title: '{component} cannot list containers from the runtime'
     why: >-
@@ -16,7 +16,7 @@ errors:
   cannot-report:
     order: 61
     kind: duty
-    line: '(?i)Unable to register node|failed to ensure (?:node )?lease exists|Error updating node status|Failed to update (?:node )?lease|cannot create certificate signing request'
+    pattern: '(?i)Unable to register node|failed to ensure (?:node )?lease exists|Error updating node status|Failed to update (?:node )?lease|cannot create certificate signing request'
     unless: 'already exists'
     proof: {line: '--(?:runtime-config|authorization-mode)='}
     title: '{component} cannot post node status to the API'
@@ -30,7 +30,7 @@ errors:
   cannot-lead:
     order: 62
     kind: duty
-    line: '(?i)error retrieving (?:resource|lease) lock|error initially creating le|Failed to update lock:'
+    pattern: '(?i)error retrieving (?:resource|lease) lock|error initially creating le|Failed to update lock:'
     unless: 'already exists'
     proof: {line: '--leader-elect'}
     title: '{component} is running but cannot acquire its leader lease'
@@ -44,7 +44,7 @@ errors:
   cannot-watch:
     order: 63
     kind: duty
-    line: '(?i)failed to list \*v1\w*\.(?:Node|Pod|Service|Endpoints|EndpointSlice|Namespace)\b|Failed to retrieve node info.*(?:forbidden|Unauthorized)'
+    pattern: '(?i)failed to list \*v1\w*\.(?:Node|Pod|Service|Endpoints|EndpointSlice|Namespace)\b|Failed to retrieve node info.*(?:forbidden|Unauthorized)'
     title: '{component} cannot list or watch API resources'
     why: The component watches nodes, pods and Services. It cannot act on resources it cannot list.
     steps:
@@ -56,7 +56,7 @@ errors:
   cannot-read-store:
     order: 64
     kind: duty
-    line: 'unexpected ListAndWatch error|unable to transform key'
+    pattern: 'unexpected ListAndWatch error|unable to transform key'
     proof: {line: '--encryption|--storage|--etcd'}
     title: '{component} cannot read objects from etcd'
     why: A single object that cannot be decoded or decrypted breaks all list requests for that resource type.
@@ -67,7 +67,7 @@ errors:
   cannot-write-rules:
     order: 65
     kind: duty
-    line: 'Failed to (?:execute iptables-restore|ensure (?:that \w+ )?chain)|nftables sync failed'
+    pattern: 'Failed to (?:execute iptables-restore|ensure (?:that \w+ )?chain)|nftables sync failed'
     title: '{component} cannot sync Service rules'
     why: 'The node keeps stale rules: new Services and new backend pods are unreachable from it.'
     steps:
@@ -78,7 +78,7 @@ errors:
     order: 65
     kind: duty
     quotes: false
-    line: 'no serving certificate available for the kubelet'
+    pattern: 'no serving certificate available for the kubelet'
     proof: {line: 'serverTLSBootstrap'}
     title: '{component} has no serving certificate'
     object: {certificate: '{path.kubelet-pki}/kubelet-server-current.pem', actual: missing}
@@ -94,7 +94,7 @@ errors:
     order: 66
     kind: duty
     in: [workloads.events]
-    line: 'RunPodSandbox .*failed|FailedCreatePodSandBox|Failed to create sandbox for pod'
+    pattern: 'RunPodSandbox .*failed|FailedCreatePodSandBox|Failed to create sandbox for pod'
     unless: 'NotFound|no running task|container not running|is reserved for|not initialized|uninitialized|has been deleted'
     title: Pod sandbox creation fails
     why: >-
@@ -107,7 +107,7 @@ errors:
   cannot-clear-sandbox:
     order: 66
     kind: duty
-    line: 'Error syncing pod.*KillPodSandbox.*failed to destroy network'
+    pattern: 'Error syncing pod.*KillPodSandbox.*failed to destroy network'
     unless: 'NotFound|[Dd]eadline|canceled|not initialized|uninitialized'
     title: 'A pod is stuck: network teardown fails'
     why: >-
@@ -120,7 +120,7 @@ errors:
   cannot-make-container:
     order: 67
     kind: duty
-    line: '(?:Create|Start)Container (?:in |within |for |from |").*failed|^Failed: (?:\S+ )?Error: \S+ \S'
+    pattern: '(?:Create|Start)Container (?:in |within |for |from |").*failed|^Failed: (?:\S+ )?Error: \S+ \S'
     unless: 'NotFound|no running task|container not running|is reserved for|not initialized|uninitialized|has been deleted|BackOff|ErrImage'
     title: Container creation fails
     why: The image is present, but the kubelet or runtime rejects the pod's settings. The container process never ran.
@@ -132,7 +132,7 @@ errors:
     order: 68
     kind: duty
     quotes: false
-    line: '^Unhealthy: .*(?P<object>(?:Liveness|Startup|Readiness) probe) failed: .*(?:statuscode: 4\d\d|HTTP response to HTTPS|malformed HTTP|executable file not found)'
+    pattern: '^Unhealthy: .*(?P<object>(?:Liveness|Startup|Readiness) probe) failed: .*(?:statuscode: 4\d\d|HTTP response to HTTPS|malformed HTTP|executable file not found)'
     proof: {line: '^(?:scheme|path|port): |anonymous-auth'}
     title: 'A pod''s probe is misconfigured: the application rejects it'
     object: {apiField: '{object}', in: Pod}
@@ -146,7 +146,7 @@ errors:
   keeps-failing:
     order: 69
     kind: duty
-    line: '^(?:FailedMount|FailedAttachVolume|ProvisioningFailed|FailedBinding|FailedScheduling|FailedCreate|FailedKillPod|FailedCreatePodContainer|FailedPostStartHook|InspectFailed|FailedMapVolume|OutOf\w+|NodeAffinity|NodePorts|SysctlForbidden|AppArmor|Failed): '
+    pattern: '^(?:FailedMount|FailedAttachVolume|ProvisioningFailed|FailedBinding|FailedScheduling|FailedCreate|FailedKillPod|FailedCreatePodContainer|FailedPostStartHook|InspectFailed|FailedMapVolume|OutOf\w+|NodeAffinity|NodePorts|SysctlForbidden|AppArmor|Failed): '
     unless: 'not-ready|unreachable|not registered|no nodes available|BackOff|Error: \w+$'
     title: An operation keeps failing with a Warning event
     why: >-
@@ -158,7 +158,7 @@ errors:
   lacks-a-right:
     order: 64
     kind: duty
-    line: 'is forbidden: User "(?P<object>system:(?:kube-[a-z-]+|serviceaccount:kube-system:[a-z-]+))" cannot'
+    pattern: 'is forbidden: User "(?P<object>system:(?:kube-[a-z-]+|serviceaccount:kube-system:[a-z-]+))" cannot'
     unless: 'events|extension-apiserver-authentication|metrics|PartialObjectMetadata'
     proof: {line: '--authorization-mode=|--use-service-account'}
     title: '{component} is denied access: {object} lacks an RBAC permission'
@@ -174,7 +174,7 @@ errors:
   cannot-run-pod:
     order: 68
     kind: duty
-    line: 'Error syncing pod|Unable to make pod data directories|Failed to create log directory'
+    pattern: 'Error syncing pod|Unable to make pod data directories|Failed to create log directory'
     unless: 'BackOff|ErrImage|NotFound|not found|network is not ready|not initialized|uninitialized|is reserved for|has been deleted|unmounted volumes|[Dd]eadline|KillPodSandbox|KillContainer|canceled'
     title: '{component} cannot start a pod'
     why: Pod startup is retried every few seconds and fails before any process in the pod runs.

@@ -1,9 +1,10 @@
 # External causes of process termination.
-errors:
+signatures:
   suspended:
     order: 4
+    kind: reason
     in: [host.suspended]
-    line: '^\S+: (?P<object>process \d+) \(\S+\) is in state [Tt] '
+    pattern: '^\S+: (?P<object>process \d+) \(\S+\) is in state [Tt] '
     ends: true
     title: '{component} is suspended by a signal or debugger'
     object: {program: '{component}', actual: not running}
@@ -15,8 +16,9 @@ errors:
 
   unit-refused:
     order: 5
+    kind: reason
     in: ['*.status']
-    line: 'Loaded: bad-setting|has a bad unit file setting|\.service: (?P<detail>.*)\. Refusing\.'
+    pattern: 'Loaded: bad-setting|has a bad unit file setting|\.service: (?P<detail>.*)\. Refusing\.'
     ends: true
     proof: {line: '^ExecStart='}
     title: systemd rejects the {component} unit as invalid
@@ -30,7 +32,8 @@ errors:
 
   unit-lifetime:
     order: 10
-    line: 'Service reached runtime time limit'
+    kind: reason
+    pattern: 'Service reached runtime time limit'
     ends: true
     proof: {line: '^RuntimeMaxSec='}
     title: 'systemd stops {component}: RuntimeMaxSec exceeded'
@@ -43,7 +46,8 @@ errors:
 
   kubeconfig-empty:
     order: 12
-    line: 'invalid configuration: no configuration has been provided'
+    kind: reason
+    pattern: 'invalid configuration: no configuration has been provided'
     ends: true
     proof: {line: '--kubeconfig='}
     title: The {component} kubeconfig is empty or not specified
@@ -58,7 +62,8 @@ errors:
 
   store-refuses:
     order: 29
-    line: 'etcdserver: (?P<object>permission denied|user name is empty|user name not found|invalid auth token)'
+    kind: reason
+    pattern: 'etcdserver: (?P<object>permission denied|user name is empty|user name not found|invalid auth token)'
     ends: true
     title: 'etcd rejects {component}: etcd authentication is enabled'
     object: {setting: auth, in: etcd}
@@ -72,9 +77,10 @@ errors:
 
   container-memory:
     order: 10
+    kind: reason
     quotes: true
     in: [workloads.objects]
-    line: '^\S+ Container (?P<detail>\S+) ended=OOMKilled'
+    pattern: '^\S+ Container (?P<detail>\S+) ended=OOMKilled'
     ends: true
     proof: {line: '^(?:limits:|memory: )'}
     title: '{component} is OOM-killed: memory limit exceeded'
@@ -85,8 +91,9 @@ errors:
 
   container-not-started:
     order: 11
+    kind: reason
     in: [workloads.objects]
-    line: '^\S+ Container \S+ (?:ended=(?:StartError|ContainerCannotRun) .*?|waits=(?:CreateContainer\w*Error|RunContainerError|InvalidImageName|ErrImageNeverPull)) said=(?P<detail>.+)'
+    pattern: '^\S+ Container \S+ (?:ended=(?:StartError|ContainerCannotRun) .*?|waits=(?:CreateContainer\w*Error|RunContainerError|InvalidImageName|ErrImageNeverPull)) said=(?P<detail>.+)'
     ends: true
     title: The {component} container fails to start
     object: {program: '{component}'}
@@ -97,9 +104,10 @@ errors:
 
   container-killed:
     order: 41
+    kind: reason
     quotes: true
     in: [workloads.objects]
-    line: '^\S+ Container (?P<quote>(?P<detail>\S+)) ended=Error exit=137 restarts=(?:[2-9]|\d\d)'
+    pattern: '^\S+ Container (?P<quote>(?P<detail>\S+)) ended=Error exit=137 restarts=(?:[2-9]|\d\d)'
     ends: true
     proof: {in: [workloads.events, host.changes], line: ' {detail} Unhealthy |\.timer$|/cron\.d/'}
     title: '{component} is repeatedly killed with SIGKILL (exit code 137)'
@@ -113,10 +121,11 @@ errors:
 
   rejected-by-server:
     order: 33
+    kind: reason
     quotes: true
     checks: ['certificates.{component}-conf', 'certificates.{component}-*client']
     proof: {line: '(?i)cert|tls|cipher|ca-?file|crl|\.(?:crt|pem)$'}
-    line: 'remote error: tls: (?P<object>[a-z ]+)'
+    pattern: 'remote error: tls: (?P<object>[a-z ]+)'
     title: The server rejects the TLS connection from {component}
     steps:
       - text: Compare the client certificate with the server's TLS settings.
@@ -124,9 +133,10 @@ errors:
 
   cni-plugin-failed:
     order: 55
+    kind: reason
     quotes: true
     proof: {line: '^/.*/net\.d/.*\.conf(?:list)?$'}
-    line: 'plugin type=\W*(?P<object>[\w-]+).* failed \((?:add|delete)\)'
+    pattern: 'plugin type=\W*(?P<object>[\w-]+).* failed \((?:add|delete)\)'
     title: CNI plugin {object} fails
     steps:
       - text: 'Compare the CNI configuration with that of a healthy node.'
@@ -134,8 +144,9 @@ errors:
 
   kubeconfig-unusable:
     order: 12
+    kind: reason
     ends: true
-    line: 'unable to load bootstrap kubeconfig: stat \S+/bootstrap-kubelet\.conf: no such'
+    pattern: 'unable to load bootstrap kubeconfig: stat \S+/bootstrap-kubelet\.conf: no such'
     title: >-
       {component} retries bootstrap: kubelet.conf or its client certificate is unusable (missing, invalid or expired)
     object: {certificate: '{path.kubelet-kubeconfig}'}
@@ -147,7 +158,8 @@ errors:
 
   resolver-invalid:
     order: 19
-    line: '(?:parsing|open) resolv conf file'
+    kind: reason
+    pattern: '(?:parsing|open) resolv conf file'
     title: The resolv.conf file used by the kubelet is missing or invalid
     object: {setting: resolvConf, in: '{path.kubelet-config}'}
     why: The kubelet reads resolv.conf for every new pod.

@@ -1,8 +1,9 @@
-errors:
+signatures:
   unit-condition:
     order: 5
+    kind: reason
     in: ['*.status', '*.unit']
-    line: '(?P<object>(?:Condition|Assert)\w+=\S.*?) was not met|skipped because of (?:an unmet|a failed) condition check \((?P<condition>[^)]+)\)'
+    pattern: '(?P<object>(?:Condition|Assert)\w+=\S.*?) was not met|skipped because of (?:an unmet|a failed) condition check \((?P<condition>[^)]+)\)'
     ends: true
     proof: {line: '^(?:Condition|Assert)\w+='}
     title: 'systemd skips {component}: a unit condition is not met'
@@ -18,7 +19,8 @@ errors:
 
   unit-dependency:
     order: 6
-    line: "Dependency failed for (?P<object>.*?)\\.?$|Job (?P<job>\\S+)/start failed with result 'dependency'"
+    kind: reason
+    pattern: "Dependency failed for (?P<object>.*?)\\.?$|Job (?P<job>\\S+)/start failed with result 'dependency'"
     ends: true
     proof: {in: [host.units, '*.unit-files'], line: '^(?:Requires|BindsTo|Requisite)=|\bfailed\b'}
     title: '{component} does not start: a unit dependency failed'
@@ -31,8 +33,9 @@ errors:
 
   unit-program:
     order: 7
+    kind: reason
     in: ['*.status']
-    line: >-
+    pattern: >-
       Process: \d+ (?P<setting>Exec\w+)=(?P<object>\S+).*\(code=exited, status=(?P<detail>203/EXEC)\)|Failed at step EXEC spawning (?P<program>\S+): |Failed to locate executable (?P<missing>\S+):
     ends: true
     proof: {line: '^ExecSt\w+=.*'}
@@ -49,8 +52,9 @@ errors:
 
   unit-account:
     order: 8
+    kind: reason
     in: ['*.status']
-    line: '\(code=exited, status=(?P<object>21[67]/(?:USER|GROUP))\)|Failed at step (?P<step>USER|GROUP) spawning|Failed to determine (?P<what>user|group) credentials|status=(?P<status>21[67]/(?:USER|GROUP))'
+    pattern: '\(code=exited, status=(?P<object>21[67]/(?:USER|GROUP))\)|Failed at step (?P<step>USER|GROUP) spawning|Failed to determine (?P<what>user|group) credentials|status=(?P<status>21[67]/(?:USER|GROUP))'
     ends: true
     proof: {line: '^(?:User|Group|SupplementaryGroups)='}
     title: '{component} does not start: the user or group in its unit does not exist'
@@ -66,8 +70,9 @@ errors:
 
   unit-step:
     order: 9
+    kind: reason
     in: ['*.status']
-    line: 'status=(?P<object>2[0-4]\d/[A-Z_]+)\)?|Failed at step (?P<step>[A-Z_]+) spawning (?P<program>\S+): (?P<detail>.*)'
+    pattern: 'status=(?P<object>2[0-4]\d/[A-Z_]+)\)?|Failed at step (?P<step>[A-Z_]+) spawning (?P<program>\S+): (?P<detail>.*)'
     ends: true
     proof: {line: '^(?:WorkingDirectory|RootDirectory|ReadWritePaths|BindPaths|EnvironmentFile|StateDirectory|Limit\w+|Capability\w+|Private\w+|Protect\w+)='}
     title: '{component} does not start: systemd cannot set up its execution environment'
@@ -82,7 +87,8 @@ errors:
 
   unit-environment:
     order: 9
-    line: 'Failed to load environment files'
+    kind: reason
+    pattern: 'Failed to load environment files'
     ends: true
     proof: {line: '^EnvironmentFile=/'}
     title: '{component} does not start: an EnvironmentFile is missing'
@@ -96,8 +102,9 @@ errors:
 
   unit-memory:
     order: 10
+    kind: reason
     in: ['*.status', '*.unit']
-    line: "killed by the OOM killer|Result=oom-kill|Result: oom-kill|result 'oom-kill'"
+    pattern: "killed by the OOM killer|Result=oom-kill|Result: oom-kill|result 'oom-kill'"
     ends: true
     proof: {line: '^Memory(?:Max|High|Limit|SwapMax)='}
     title: '{component} is OOM-killed: memory limit exceeded'
@@ -112,8 +119,9 @@ errors:
 
   unit-watchdog:
     order: 10
+    kind: reason
     in: ['*.status']
-    line: 'Watchdog timeout|Result: watchdog|result ''watchdog'''
+    pattern: 'Watchdog timeout|Result: watchdog|result ''watchdog'''
     ends: true
     proof: {line: '^WatchdogSec='}
     title: 'systemd kills {component}: watchdog timeout'
@@ -128,7 +136,8 @@ errors:
 
   unit-start-timeout:
     order: 11
-    line: 'start(?:-pre|-post)? operation timed out'
+    kind: reason
+    pattern: 'start(?:-pre|-post)? operation timed out'
     ends: true
     proof: {line: '^(?:Type|Timeout\w*Sec|ExecStartP\w+)='}
     title: 'systemd kills {component}: startup timeout'
@@ -143,7 +152,8 @@ errors:
 
   unit-helper:
     order: 11
-    line: 'Control process exited, code=exited'
+    kind: reason
+    pattern: 'Control process exited, code=exited'
     ends: true
     proof: {line: '^ExecStartP\w+=[^-]'}
     title: '{component} does not start: ExecStartPre or ExecStartPost fails'
@@ -156,8 +166,15 @@ errors:
 
   unknown-option:
     order: 12
-    line: >-
-      does not take any arguments, got \[(?P<argument>.*)\]|unknown (?:shorthand )?flag: (?P<object>'?\S+)|flag provided but not defined: (?P<flag>-\S+)|unrecogni[sz]ed feature gate: (?P<gate>\S+)|unknown field "?(?P<field>[\w.\[\]]+)"?|unknown command "(?P<command>[^"]+)"|cannot set feature gate (?P<feature>\S+) to
+    kind: reason
+    pattern:
+      - 'does not take any arguments, got \[(?P<argument>.*)\]'
+      - 'unknown (?:shorthand )?flag: (?P<object>''?\S+)'
+      - 'flag provided but not defined: (?P<flag>-\S+)'
+      - 'unrecogni[sz]ed feature gate: (?P<gate>\S+)'
+      - 'unknown field "?(?P<field>[\w.\[\]]+)"?'
+      - 'unknown command "(?P<command>[^"]+)"'
+      - 'cannot set feature gate (?P<feature>\S+) to'
     ends: true
     title: '{component} rejects an unknown flag, field or feature gate'
     object:
@@ -174,8 +191,15 @@ errors:
 
   invalid-value:
     order: 13
-    line: >-
-      invalid argument "(?P<value>[^"]*)" for "(?:-\w, )?(?P<object>--[\w-]+)" flag|invalid value "(?P<given>[^"]*)" for flag (?P<flag>-[\w-]+)|\binvalid (?:configuration|value|argument)s?:? (?P<detail>.+)|quantities must match the regular expression|(?P<setting>[\w.]+): Invalid value: (?P<what>"[^"]*"|\S+)|unknown tls version "(?P<tls>[^"]*)"|parse error on (?P<place>.+)
+    kind: reason
+    pattern:
+      - 'invalid argument "(?P<value>[^"]*)" for "(?:-\w, )?(?P<object>--[\w-]+)" flag'
+      - 'invalid value "(?P<given>[^"]*)" for flag (?P<flag>-[\w-]+)'
+      - '\binvalid (?:configuration|value|argument)s?:? (?P<detail>.+)'
+      - 'quantities must match the regular expression'
+      - '(?P<setting>[\w.]+): Invalid value: (?P<what>"[^"]*"|\S+)'
+      - 'unknown tls version "(?P<tls>[^"]*)"'
+      - 'parse error on (?P<place>.+)'
     ends: true
     title: '{component} rejects an invalid value'
     object:
@@ -192,8 +216,17 @@ errors:
 
   malformed:
     order: 14
-    line: >-
-      (?:error converting YAML to JSON: )?yaml: (?P<object>line \d+): |toml: (?P<toml>(?:line \d+|\(\d+, \d+\)).*)|cannot unmarshal (?P<kind>\S+) into Go (?:struct field|value of type) (?P<field>\S+)|invalid character (?P<character>'.+?') (?:looking for|after|in)|no kind "(?P<model>\w+)" is registered for (?:the internal )?version|failed to (?:load|parse|decode) .*config\w*(?: file)?:? (?P<detail>.+)|failed to find any PEM data in (?P<input>certificate|key) input|does not contain valid (?:PEM|certificates?)|failed to parse private key
+    kind: reason
+    pattern:
+      - '(?:error converting YAML to JSON: )?yaml: (?P<object>line \d+): '
+      - 'toml: (?P<toml>(?:line \d+|\(\d+, \d+\)).*)'
+      - 'cannot unmarshal (?P<kind>\S+) into Go (?:struct field|value of type) (?P<field>\S+)'
+      - 'invalid character (?P<character>''.+?'') (?:looking for|after|in)'
+      - 'no kind "(?P<model>\w+)" is registered for (?:the internal )?version'
+      - 'failed to (?:load|parse|decode) .*config\w*(?: file)?:? (?P<detail>.+)'
+      - 'failed to find any PEM data in (?P<input>certificate|key) input'
+      - 'does not contain valid (?:PEM|certificates?)'
+      - 'failed to parse private key'
     ends: true
     title: '{component} cannot parse a file'
     object: {program: '{component}'}
@@ -204,7 +237,8 @@ errors:
 
   key-mismatch:
     order: 15
-    line: 'private key does not match public key|private key type does not match|key values mismatch'
+    kind: reason
+    pattern: 'private key does not match public key|private key type does not match|key values mismatch'
     ends: true
     title: '{component} has a certificate and private key mismatch'
     object: {program: '{component}'}
@@ -216,7 +250,8 @@ errors:
 
   old-state:
     order: 16
-    line: '(?:delete|remove) (?:the )?[^"]*(?:file|folder|directory) "(?P<object>/[^"]+)"|could not restore state from checkpoint: (?P<detail>.*)'
+    kind: reason
+    pattern: '(?:delete|remove) (?:the )?[^"]*(?:file|folder|directory) "(?P<object>/[^"]+)"|could not restore state from checkpoint: (?P<detail>.*)'
     ends: true
     title: '{component} has on-disk state that conflicts with its new configuration'
     object: {program: '{component}'}
@@ -229,7 +264,8 @@ errors:
 
   port-taken:
     order: 17
-    line: 'listen (?:tcp|udp)\d? (?P<object>\S*?:(?P<port>\d+)): bind: address already in use|(?P<address>\S+:\d+): bind: address already in use'
+    kind: reason
+    pattern: 'listen (?:tcp|udp)\d? (?P<object>\S*?:(?P<port>\d+)): bind: address already in use|(?P<address>\S+:\d+): bind: address already in use'
     ends: true
     proof: {in: [network.listeners], line: ':{port}\s'}
     title: '{component} cannot bind its port: address already in use'
@@ -243,7 +279,8 @@ errors:
 
   address-not-here:
     order: 18
-    line: 'listen (?:tcp|udp)\d? (?P<object>\S+): bind: cannot assign requested address'
+    kind: reason
+    pattern: 'listen (?:tcp|udp)\d? (?P<object>\S+): bind: cannot assign requested address'
     ends: true
     proof: {in: [network.addresses], line: '\binet6? '}
     title: '{component} tries to bind an IP address not assigned to the node'
@@ -256,8 +293,11 @@ errors:
 
   file-missing:
     order: 20
-    line: >-
-      (?:open|stat|lstat|read|readlink|chdir|fork/exec|unable to (?:load|read)[^:]*:|could not (?:open|read)[^:]*:) (?P<object>/[^\s:"',]+): no such file or directory|exec: "(?P<program>[^"]+)": executable file not found|(?P<path>/[^\s:"',]+)"?:? (?:does not exist|No such file or directory|no such file or directory)
+    kind: reason
+    pattern:
+      - '(?:open|stat|lstat|read|readlink|chdir|fork/exec|unable to (?:load|read)[^:]*:|could not (?:open|read)[^:]*:) (?P<object>/[^\s:"'',]+): no such file or directory'
+      - 'exec: "(?P<program>[^"]+)": executable file not found'
+      - '(?P<path>/[^\s:"'',]+)"?:? (?:does not exist|No such file or directory|no such file or directory)'
     unless: 'subnet\.env: no such|calico/nodename: no such' # written by a CNI agent, so its failure is the cause
     proof: {line: '^path: /'}
     title: '{component} exits: a required file is missing'
@@ -275,10 +315,12 @@ errors:
 
   file-forbidden:
     order: 21
+    kind: reason
     checks: [cni.executable, host.program-mounts]
     unless: 'subnet\.env: no such|calico/nodename: no such' # see file-missing
-    line: >-
-      (?:open|stat|lstat|mkdir|chmod|chown|unlink|rename|fork/exec|exec|create|remove|write) "?(?P<object>/[^\s:"',]+)"?:? (?P<detail>permission denied|operation not permitted|read-only file system|is a directory|not a directory|exec format error|text file busy|input/output error|no such file or directory)|(?P<path>/[^\s:"',]+)"?: (?P<reason>permission denied|is a directory|not a directory|exec format error|read-only file system|input/output error)
+    pattern:
+      - '(?:open|l?stat|mkdir|chmod|chown|unlink|rename|fork/exec|exec|create|remove|write) "?(?P<object>/[^\s:"'',]+)"?:? (?P<detail>permission denied|operation not permitted|read-only file system|is a directory|not a directory|exec format error|text file busy|input/output error|no such file or directory)'
+      - '(?P<path>/[^\s:"'',]+)"?: (?P<reason>permission denied|is a directory|not a directory|exec format error|read-only file system|input/output error)'
     proof: {line: '^(?:Protect\w+|ReadOnlyPaths|InaccessiblePaths|User)=|^runAs\w+: '}
     title: '{component} cannot access a required file or directory'
     object: {file: '{object}'}
@@ -290,7 +332,8 @@ errors:
 
   no-room:
     order: 22
-    line: '(?P<object>no space left on device|too many open files|cannot allocate memory|disk quota exceeded|resource temporarily unavailable|file table overflow|failed to create new OS thread|pthread_create failed|newosproc|runtime: out of memory)'
+    kind: reason
+    pattern: '(?P<object>no space left on device|too many open files|cannot allocate memory|disk quota exceeded|resource temporarily unavailable|file table overflow|failed to create new OS thread|pthread_create failed|newosproc|runtime: out of memory)'
     proof: {in: ['*.unit-files', host.disks, host.memory], line: '^(?:LimitNOFILE|LimitNPROC|TasksMax|MemoryMax)=|\s(?:9[5-9]|100)%\s'}
     title: '{component} hits a resource limit on the node'
     object: {program: '{component}'}
@@ -302,9 +345,10 @@ errors:
 
   forbidden:
     order: 30
+    kind: reason
     quotes: true
     checks: ['certificates.{component}-conf', 'certificates.{component}-client', certificates.apiserver]
-    line: >-
+    pattern: >-
       (?P<object>[\w.-]+(?: "[^"]*")?) is forbidden: (?P<detail>(?:User|unable to validate|maximum|minimum|pod rejected)[^\n]{0,200})
     title: API requests from {component} fail with Forbidden
     why: >-
@@ -318,10 +362,11 @@ errors:
 
   unauthorized:
     order: 31
+    kind: reason
     proof: {line: '^/.*\.(?:crt|pem|key|pub)$|^/\S*/[a-z-]+\.conf$'}
     quotes: true
     checks: ['certificates.{component}-conf', 'certificates.{component}-client', certificates.apiserver]
-    line: '(?P<object>Unauthorized)\b|You must be logged in to the server|the server has asked for the client to provide credentials'
+    pattern: '(?P<object>Unauthorized)\b|You must be logged in to the server|the server has asked for the client to provide credentials'
     title: API requests from {component} fail with Unauthorized
     why: >-
       The certificate or token is no longer valid for this cluster: it was signed by another CA, it expired, or the
@@ -333,8 +378,9 @@ errors:
 
   too-many-requests:
     order: 32
+    kind: reason
     quotes: true
-    line: '(?P<object>the server has received too many requests[^\n"]{0,80}|429 Too Many Requests|Too many requests, please try again later)'
+    pattern: '(?P<object>the server has received too many requests[^\n"]{0,80}|429 Too Many Requests|Too many requests, please try again later)'
     proof: {line: '--max-(?:mutating-)?requests-inflight=\d+|--enable-priority-and-fairness=\w+'}
     title: 'The API server throttles {component}: 429 Too Many Requests'
     why: >-
@@ -347,8 +393,9 @@ errors:
 
   not-trusted:
     order: 34
+    kind: reason
     checks: ['certificates.{component}-conf', 'certificates.{component}-client', certificates.apiserver]
-    line: 'x509: (?P<object>[^"\n]{8,160})|tls: (?P<tls>[^"\n]{8,120})'
+    pattern: 'x509: (?P<object>[^"\n]{8,160})|tls: (?P<tls>[^"\n]{8,120})'
     proof: {line: '--\S*(?:ca|cert|key)-?file=|^/.*\.(?:crt|pem)$|^/\S*/[a-z-]+\.conf$'}
     title: '{component} does not trust the peer certificate'
     object: {program: '{component}'}
@@ -361,8 +408,9 @@ errors:
 
   name-unknown:
     order: 35
+    kind: reason
     checks: [network.name-order, network.nameservers, network.server-name]
-    line: 'lookup (?P<object>\S+?)(?: on \S+)?: '
+    pattern: 'lookup (?P<object>\S+?)(?: on \S+)?: '
     # A lookup that fails at the cluster DNS Service says nothing about the resolver of the node.
     unless: ' on 10\.(?:96|43)\.0\.10:53: '
     title: '{component} cannot resolve a hostname'
@@ -377,7 +425,7 @@ errors:
     order: 36
     kind: symptom
     checks: [network.loopback, network.way, network.default-link, runtime.socket-*]
-    line: >-
+    pattern: >-
       dial (?:tcp|udp|unix) (?P<object>\S+?): (?:connect: )?(?P<detail>connection refused|no route to host|network is unreachable|i/o timeout|permission denied|operation not permitted|invalid argument|no such file or directory)
     proof: {in: [network.listeners, '*.manifest', 'certificates.kubeconfigs', 'kubelet.kubeconfig'], line: '^(?:PrivateNetwork|IPAddress\w+|RestrictAddressFamilies)=|--(?:bind-address|secure-port|listen-client-urls)=|^address = '}
     title: '{component} cannot connect to an endpoint'
@@ -389,9 +437,10 @@ errors:
 
   ended-by-signal:
     order: 40
+    kind: reason
     quotes: true
     in: ['*.status']
-    line: 'Main process exited, code=killed, status=(?P<object>\d+/\w+)|\(code=killed, (?:signal|status)=(?P<signal>\w+)\)'
+    pattern: 'Main process exited, code=killed, status=(?P<object>\d+/\w+)|\(code=killed, (?:signal|status)=(?P<signal>\w+)\)'
     ends: true
     proof: {in: [host.changes], line: '\.timer$|/cron\.d/'}
     title: '{component} is killed by an external signal'
@@ -403,7 +452,8 @@ errors:
 
   panic:
     order: 45
-    line: '^(?:panic|fatal error): (?P<object>.{4,200})|unexpected fault address (?P<address>\S+)|segmentation (?:fault|violation)'
+    kind: reason
+    pattern: '^(?:panic|fatal error): (?P<object>.{4,200})|unexpected fault address (?P<address>\S+)|segmentation (?:fault|violation)'
     ends: true
     title: '{component} crashes: software bug or node fault'
     object: {program: '{component}'}
@@ -415,7 +465,29 @@ errors:
   gave-up:
     order: 50
     kind: symptom
-    line: '(?i)deadline ?exceeded|timed out|in the time allotted|an error on the server|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated(?:$|[^-])|not ready|unable to handle the request|too old resource|leader changed|GOAWAY|finished without leader elect'
+    pattern:
+      - '(?i)deadline ?exceeded'
+      - '(?i)timed out'
+      - '(?i)in the time allotted'
+      - '(?i)an error on the server'
+      - '(?i)Timeout exceeded'
+      - '(?i)handshake timeout'
+      - '(?i)context canceled'
+      - '(?i)leader ?election lost'
+      - '(?i)connection (?:reset|lost)'
+      - '(?i)was refused'
+      - '(?i)\bEOF$'
+      - '(?i)exiting because of error'
+      - '(?i)statuscode: 5'
+      - '(?i)has been modified'
+      - '(?i)shutting down'
+      - '(?i)terminated(?:$|[^-])'
+      - '(?i)not ready'
+      - '(?i)unable to handle the request'
+      - '(?i)too old resource'
+      - '(?i)leader changed'
+      - '(?i)GOAWAY'
+      - '(?i)finished without leader elect'
     title: '{component} timed out waiting for a dependency'
     why: 'The timeout is a symptom, not the root cause. See the log of the component that did not respond.'
     steps:
@@ -424,7 +496,8 @@ errors:
 
   said:
     order: 90
-    line: '^(?:[^/]*?(?P<object>--[a-z][\w-]+|/[\w.-]+/[\w./-]*\w)|\S.{6})'
+    kind: reason
+    pattern: '^(?:[^/]*?(?P<object>--[a-z][\w-]+|/[\w.-]+/[\w./-]*\w)|\S.{6})'
     unless: '^(?:flannel exited: (?:<nil>|context canceled)|server stopped: http: Server closed)$'
     ends: true
     title: '{component} exits with an error'
@@ -439,9 +512,10 @@ errors:
 
   reserved-too-much:
     order: 12
+    kind: reason
     ends: true
     proof: {line: '(?:kube|system)(?:Reserved:|-reserved=)'}
-    line: 'invalid Node Allocatable configuration'
+    pattern: 'invalid Node Allocatable configuration'
     title: 'kubeReserved and systemReserved exceed the capacity of {node}'
     object: {setting: kubeReserved/systemReserved, in: '{path.kubelet-config}'}
     steps:

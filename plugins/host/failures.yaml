@@ -1,5 +1,5 @@
 # Fixed forms of failure in pasted text. They are symptoms even where no cause is known, so the text never gets an all-clear.
-errors:
+signatures:
   required-binary-missing:
     order: 1
     kind: failure
@@ -7,7 +7,7 @@ errors:
     component: host
     ends: true
     quotes: false
-    line: '\[ERROR FileExisting-(?P<object>[\w.-]+)\]'
+    pattern: '\[ERROR FileExisting-(?P<object>[\w.-]+)\]'
     title: '{object} is required by kubeadm but not installed'
     object: {program: '{object}', actual: missing}
     why: kubeadm stops only on problems marked ERROR, not on those marked WARNING.
@@ -22,7 +22,7 @@ errors:
     component: host
     ends: true
     quotes: false
-    line: '\[ERROR (?P<object>[\w./-]+)\]: '
+    pattern: '\[ERROR (?P<object>[\w./-]+)\]: '
     unless: '\[ERROR (?:CRI|ImagePull|CreateJob|ControlPlaneNodesReady|APIServerHealth)\]'
     title: 'The kubeadm preflight check {object} fails'
     object: {resource: '{object}'}
@@ -37,7 +37,7 @@ errors:
     in: ['*']
     component: static-pods
     ends: true
-    line: 'error execution phase \S+|^\[[a-z/-]+\] FATAL: |\[ERROR \w+\]: '
+    pattern: 'error execution phase \S+|^\[[a-z/-]+\] FATAL: |\[ERROR \w+\]: '
     title: 'kubeadm failed'
 
   # The chart runs two replicas that cannot share a node. One is enough: see standby-not-needed.
@@ -46,14 +46,14 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '(?:^|\s)(?P<object>(?P<name>cilium-operator-\w+)-\w+) +0/1 +Pending +\d'
+    pattern: '(?:^|\s)(?P<object>(?P<name>cilium-operator-\w+)-\w+) +0/1 +Pending +\d'
     title: 'Pod {object} is not ready'
 
   standby-not-needed:
     order: 98
     kind: success
     in: ['*']
-    line: '(?:^|\s)(?P<name>cilium-operator-\w+)-\w+ +1/1 +Running +\d'
+    pattern: '(?:^|\s)(?P<name>cilium-operator-\w+)-\w+ +1/1 +Running +\d'
     title: 'An operation succeeded'
 
   pod-failing:
@@ -61,7 +61,7 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '(?:^|\s)(?P<object>[a-z][\w.-]+) +(?:\d+/\d+ +(?:Init:\S+|Pending|ContainerCreating|\w*BackOff|\w*Error|Err\w+|OOMKilled|Evicted|\w*Unknown|InvalidImageName)|0/\d+ +Running|0/[1-9]\d* +\d+ +0|\d+/\d+ +Running +\d\d+ \(\d+s ago\)) +\d'
+    pattern: '(?:^|\s)(?P<object>[a-z][\w.-]+) +(?:\d+/\d+ +(?:Init:\S+|Pending|ContainerCreating|\w*BackOff|\w*Error|Err\w+|OOMKilled|Evicted|\w*Unknown|InvalidImageName)|0/\d+ +Running|0/[1-9]\d* +\d+ +0|\d+/\d+ +Running +\d\d+ \(\d+s ago\)) +\d'
     title: 'Pod {object} is not ready'
 
   error-logged:
@@ -69,14 +69,32 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '(?:^|\s)[EF]\d{4} \d\d:|\blevel=(?:error|fatal|panic)\b|"level": ?"(?i:error|fatal|panic)"|\[(?:ERROR|FATAL|PANIC)\]|\b(?:ERRO|FATA)\[|^(?i:error|fatal|panic)\b[^:]{0,40}: |(?:^|\s)Warning +[A-Z]\w+ |Unable to connect to the server| is forbidden: |^;; (?:connection timed out|communications error)|100% packet loss|^curl: \(\d+\)|Active: failed|Kernel panic - |^E: \S|^error when |^(?i:failed|unable) to [^:]{3,60}: |\.service(?::| )[^.]*[Ff]ailed'
+    pattern:
+      - '(?:^|\s)[EF]\d{4} \d\d:'
+      - '\blevel=(?:error|fatal|panic)\b'
+      - '"level": ?"(?i:error|fatal|panic)"'
+      - '\[(?:ERROR|FATAL|PANIC)\]'
+      - '\b(?:ERRO|FATA)\['
+      - '^(?i:error|fatal|panic)\b[^:]{0,40}: '
+      - '(?:^|\s)Warning +[A-Z]\w+ '
+      - 'Unable to connect to the server'
+      - ' is forbidden: '
+      - '^;; (?:connection timed out|communications error)'
+      - '100% packet loss'
+      - '^curl: \(\d+\)'
+      - 'Active: failed'
+      - 'Kernel panic - '
+      - '^E: \S'
+      - '^error when '
+      - '^(?i:failed|unable) to [^:]{3,60}: '
+      - '\.service(?::| )[^.]*[Ff]ailed'
     title: The pasted text contains an error message
 
   succeeded:
     order: 99
     kind: success
     in: ['*']
-    line: '(?:(?:^|\s)I\d{4} |level=info |"level":"info"|\[INFO\]|\bNormal ).*(?i:success|synced|\bstarted|acquired|populated|became ready|ready to|returns sandbox)'
+    pattern: '(?:(?:^|\s)I\d{4} |level=info |"level":"info"|\[INFO\]|\bNormal ).*(?i:success|synced|\bstarted|acquired|populated|became ready|ready to|returns sandbox)'
     unless: 'Successfully (?:assigned|pulled)|(?i:fail|error|not )'
     title: 'An operation succeeded'
 
@@ -84,5 +102,5 @@ errors:
     order: 98
     kind: success
     in: ['*']
-    line: '^pod/(?P<name>\S+) evicted$'
+    pattern: '^pod/(?P<name>\S+) evicted$'
     title: 'An operation succeeded'

@@ -10,7 +10,12 @@ signatures:
     component: host
     title: SELinux blocks CNI plugin installation
     in: ['*']
-    pattern: 'avc: +denied [^\n]*(?:name=\"(?:net\.d|cni|multus\.d|calico[^\"]*|[^\"]*\.conflist[^\"]*|[^\"]*-cni(?:\.conf)?|flannel|cilium[^\"]*|loopback|portmap|bandwidth|host-local)\"|path=\"/(?:opt/cni|etc/cni|var/lib/cni|run/flannel|var/lib/calico)[^\"]*\"|comm=\"(?:install-cni[^\"]*|install|calico[^\"]*|flanneld?|cilium[^\"]*|kube-flannel|multus[^\"]*)\"|comm=\"(?:cp|mv|touch|mkdir|sh|bash)\"[^\n]* name=\"(?:bin|net\.d|cni)\")|SELinux is preventing [^\n]*(?:/opt/cni|/etc/cni|net\.d|install-cni|calico|flannel|cilium)'
+    pattern:
+      - 'avc: +denied [^\n]*name=\"(?:net\.d|cni|multus\.d|calico[^\"]*|[^\"]*\.conflist[^\"]*|[^\"]*-cni(?:\.conf)?|flannel|cilium[^\"]*|loopback|portmap|bandwidth|host-local)\"'
+      - 'avc: +denied [^\n]*path=\"/(?:opt/cni|etc/cni|var/lib/cni|run/flannel|var/lib/calico)[^\"]*\"'
+      - 'avc: +denied [^\n]*comm=\"(?:install-cni[^\"]*|install|calico[^\"]*|flanneld?|cilium[^\"]*|kube-flannel|multus[^\"]*)\"'
+      - 'avc: +denied [^\n]*comm=\"(?:cp|mv|touch|mkdir|sh|bash)\"[^\n]* name=\"(?:bin|net\.d|cni)\"'
+      - 'SELinux is preventing [^\n]*(?:/opt/cni|/etc/cni|net\.d|install-cni|calico|flannel|cilium)'
 
   host.log.avc-container:
     component: host
@@ -22,7 +27,10 @@ signatures:
     component: host
     title: The kernel cannot allocate another memory cgroup
     in: ['*']
-    pattern: 'mkdir\S* (?:cannot create directory \S?)?/sys/fs/cgroup/memory/\S+?:? (?:[Cc]annot allocate memory|[Nn]o space left on device)|mkdir: cannot create directory .?/sys/fs/cgroup/memory.*(?:allocate memory|space left)|/sys/fs/cgroup/memory/\S*(?:kubepods|docker|system\.slice)\S*: (?:cannot allocate memory|no space left on device)'
+    pattern:
+      - 'mkdir\S* (?:cannot create directory \S?)?/sys/fs/cgroup/memory/\S+?:? (?:[Cc]annot allocate memory|[Nn]o space left on device)'
+      - 'mkdir: cannot create directory .?/sys/fs/cgroup/memory.*(?:allocate memory|space left)'
+      - '/sys/fs/cgroup/memory/\S*(?:kubepods|docker|system\.slice)\S*: (?:cannot allocate memory|no space left on device)'
 
   host.log.conntrack-full:
     component: network
@@ -46,7 +54,13 @@ signatures:
     health: degraded
     title: Disk or controller failure
     in: [host.kernel-log]
-    pattern: 'critical (?:medium|target) error, dev (?P<device>\S+)|Unrecovered read error|Sense Key : (?:Medium|Hardware) Error|ata\d+(?:\.\d+)?: (?:exception Emask|failed command: (?:READ|WRITE))|nvme nvme\d+: (?:I/O \d+ .*timeout|controller is down|Device not ready|resetting controller)|I/O error, dev (?:sd|vd|xvd|hd|nvme|mmcblk|md|dm-)'
+    pattern:
+      - 'critical (?:medium|target) error, dev (?P<device>\S+)'
+      - 'Unrecovered read error'
+      - 'Sense Key : (?:Medium|Hardware) Error'
+      - 'ata\d+(?:\.\d+)?: (?:exception Emask|failed command: (?:READ|WRITE))'
+      - 'nvme nvme\d+: (?:I/O \d+ .*timeout|controller is down|Device not ready|resetting controller)'
+      - 'I/O error, dev (?:sd|vd|xvd|hd|nvme|mmcblk|md|dm-)'
 
   # A `kubectl describe node` row: unlike a log line, it shows current state.
   host.log.under-disk-pressure:
@@ -58,7 +72,25 @@ signatures:
   host.log.disk-pressure:
     component: host
     title: The kubelet is evicting pods due to DiskPressure
-    pattern: 'EvictionThresholdMet.*(?:ephemeral|nodefs|imagefs|inodes)|attempting to reclaim\W+(?:resourceName=\W*)?(?:ephemeral-storage|nodefs|imagefs|inodes)|must evict pod\(?s?\)? to reclaim.*(?:ephemeral|nodefs|imagefs|inodes)|The node (?:was low on resource: \[?(?:ephemeral-storage|nodefs|imagefs|inodes|DiskPressure)|had condition: \[DiskPressure)|\[DiskPressure\]|has disk pressure|DiskPressure +True|KubeletHasDiskPressure|node_kubelet_reached_disk|NodeHasDiskPressure|node\.kubernetes\.io/disk-pressure:NoSchedule|untolerated taints? \{?node\.kubernetes\.io/disk-pressure|had taint \{?node\.kubernetes\.io/disk-pressure|ImageGCFailed.*(?:to free|required amount)|FreeDiskSpaceFailed|[Ff]ailed to garbage collect required amount of images|[Dd]isk usage on image filesystem is (?:over|at)|Image garbage collection failed[^\n]*(?:wanted to free|failed to garbage)'
+    pattern:
+      - 'EvictionThresholdMet.*(?:ephemeral|nodefs|imagefs|inodes)'
+      - 'attempting to reclaim\W+(?:resourceName=\W*)?(?:ephemeral-storage|nodefs|imagefs|inodes)'
+      - 'must evict pod\(?s?\)? to reclaim.*(?:ephemeral|nodefs|imagefs|inodes)'
+      - 'The node (?:was low on resource: \[?(?:ephemeral-storage|nodefs|imagefs|inodes|DiskPressure)|had condition: \[DiskPressure)'
+      - '\[DiskPressure\]'
+      - 'has disk pressure'
+      - 'DiskPressure +True'
+      - 'KubeletHasDiskPressure'
+      - 'node_kubelet_reached_disk'
+      - 'NodeHasDiskPressure'
+      - 'node\.kubernetes\.io/disk-pressure:NoSchedule'
+      - 'untolerated taints? \{?node\.kubernetes\.io/disk-pressure'
+      - 'had taint \{?node\.kubernetes\.io/disk-pressure'
+      - 'ImageGCFailed.*(?:to free|required amount)'
+      - 'FreeDiskSpaceFailed'
+      - '[Ff]ailed to garbage collect required amount of images'
+      - '[Dd]isk usage on image filesystem is (?:over|at)'
+      - 'Image garbage collection failed[^\n]*(?:wanted to free|failed to garbage)'
 
   host.log.file-system-error:
     component: host
@@ -90,7 +122,21 @@ signatures:
   host.log.inotify:
     component: host
     title: inotify instances or watches are exhausted
-    pattern: 'inotify_init\S*: too many open files|inotify_add_watch [^:]*: no space left on device|create inotify[^:]*: (?:too many open files|no space left on device)|fsnotify watcher: too many open files|Failed to (?:allocate directory watch|create inotify object|watch)[^\n]*: (?:Too many open files|No space left)|[Uu]nable to create inotify|(?:upper limit on inotify|inotify (?:watch(?:es)?|instances?) (?:limit )?(?:reached|exhausted))|limit for number of file watchers reached|(?:fsnotify|inotify|watcher|watching|to watch|tail)[^\n]{0,80}(?:[Tt]oo many open files|[Nn]o space left on device)|Failed to add (?:a )?watch for[^\n]*: (?:inotify watch limit reached|No space left)|inotify watch limit reached|failed to create (?:new )?watcher[^\n]*too many open files|[Ff]ailed to start cAdvisor[^\n]*(?:too many open files|no space left)|failed complete: too many open files'
+    pattern:
+      - 'inotify_init\S*: too many open files'
+      - 'inotify_add_watch [^:]*: no space left on device'
+      - 'create inotify[^:]*: (?:too many open files|no space left on device)'
+      - 'fsnotify watcher: too many open files'
+      - 'Failed to (?:allocate directory watch|create inotify object|watch)[^\n]*: (?:Too many open files|No space left)'
+      - '[Uu]nable to create inotify'
+      - '(?:upper limit on inotify|inotify (?:watch(?:es)?|instances?) (?:limit )?(?:reached|exhausted))'
+      - 'limit for number of file watchers reached'
+      - '(?:fsnotify|inotify|watcher|watching|to watch|tail)[^\n]{0,80}(?:[Tt]oo many open files|[Nn]o space left on device)'
+      - 'Failed to add (?:a )?watch for[^\n]*: (?:inotify watch limit reached|No space left)'
+      - 'inotify watch limit reached'
+      - 'failed to create (?:new )?watcher[^\n]*too many open files'
+      - '[Ff]ailed to start cAdvisor[^\n]*(?:too many open files|no space left)'
+      - 'failed complete: too many open files'
 
   host.log.kernel-oops:
     component: host

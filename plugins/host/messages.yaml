@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   repository-retired:
     order: 20
     kind: failure
     in: ['*']
     component: host
     quotes: false
-    line: 'kubernetes-(?:xenial|el7).*(?:not have a Release file|no longer has a Release file|Error 404)|^Err:\d+ \S+ kubernetes-xenial Release'
+    pattern: 'kubernetes-(?:xenial|el7).*(?:not have a Release file|no longer has a Release file|Error 404)|^Err:\d+ \S+ kubernetes-xenial Release'
     title: 'The legacy Kubernetes package repository no longer exists'
     object: {resource: 'apt.kubernetes.io, yum.kubernetes.io'}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: '(?:kubernetes|k8s|cri-o).*(?:EXPKEYSIG|NO_PUBKEY)|EXPKEYSIG \w+ isv:'
+    pattern: '(?:kubernetes|k8s|cri-o).*(?:EXPKEYSIG|NO_PUBKEY)|EXPKEYSIG \w+ isv:'
     title: 'The signing key of the package repository is expired or missing'
     object: {resource: GPG key}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: '^E: (?:Version \S+ for .|Unable to locate package )kube(?:adm|let|ctl)|^No match for argument: kube(?:adm|let|ctl)'
+    pattern: '^E: (?:Version \S+ for .|Unable to locate package )kube(?:adm|let|ctl)|^No match for argument: kube(?:adm|let|ctl)'
     title: 'No configured repository offers this Kubernetes package version'
     object: {program: kubeadm/kubelet/kubectl, actual: missing}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: 'version .(?P<object>GLIBC_[\d.]+). not found'
+    pattern: 'version .(?P<object>GLIBC_[\d.]+). not found'
     title: 'The binary needs {object}, which is newer than the installed glibc'
     object: {program: glibc}
     steps:
@@ -59,7 +59,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: 'is mounted on \W*?(?P<object>/[\w/.-]*)\W+but it is not a shared (?:or slave )?mount'
+    pattern: 'is mounted on \W*?(?P<object>/[\w/.-]*)\W+but it is not a shared (?:or slave )?mount'
     title: 'Mount propagation fails because {object} is not a shared mount'
     object: {mount: '{object}'}
     steps:
@@ -73,7 +73,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: 'error loading config file .*open (?P<object>/\S+): permission denied'
+    pattern: 'error loading config file .*open (?P<object>/\S+): permission denied'
     title: 'The current user has no permission to read the kubeconfig {object}'
     object: {file: '{object}'}
     steps:
@@ -86,7 +86,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: '(?:server API group list|Error from server \(\w+\)): <(?:html|!DOCTYPE)'
+    pattern: '(?:server API group list|Error from server \(\w+\)): <(?:html|!DOCTYPE)'
     title: 'kubectl reaches a web server or proxy instead of the API server'
     object: {setting: clusters.cluster.server, in: kubeconfig}
     steps:
@@ -100,7 +100,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: 'bin/(?:containerd|crio|conmon|runc|crun|kubelet)\S*: error while loading shared libraries: (?P<object>[^\s:]+)|(?:runc|crun): undefined symbol: (?P<symbol>\w+)'
+    pattern: 'bin/(?:containerd|crio|conmon|runc|crun|kubelet)\S*: error while loading shared libraries: (?P<object>[^\s:]+)|(?:runc|crun): undefined symbol: (?P<symbol>\w+)'
     title: 'A shared library is missing or too old: {object}'
     object: {program: '{object}'}
     steps:
@@ -113,7 +113,7 @@ errors:
     in: ['*']
     component: host
     quotes: false
-    line: '/(?P<object>kube(?:ctl|adm)|crictl|k3s): (?:cannot execute binary file|line 1: syntax error)'
+    pattern: '/(?P<object>kube(?:ctl|adm)|crictl|k3s): (?:cannot execute binary file|line 1: syntax error)'
     title: '{object} is not a binary for this architecture'
     object: {program: '{object}', actual: invalid}
     steps:

@@ -1,11 +1,11 @@
 # Failures in the output of the commands that Gordian suggests. They are symptoms; tst_suggestions has a sample of each.
-errors:
+signatures:
   path-missing:
     order: 80
     kind: failure
     in: ['*']
     component: host
-    line: '^(?:cat: |ls: cannot access )\W?(?P<object>/(?:etc/(?:kubernetes|cni)|var/lib/kubelet|run/(?:containerd|flannel)|opt/cni)/[^\s:\x27]+)\W+No such file|^ *(?P<name>\S+) - No such file'
+    pattern: '^(?:cat: |ls: cannot access )\W?(?P<object>/(?:etc/(?:kubernetes|cni)|var/lib/kubelet|run/(?:containerd|flannel)|opt/cni)/[^\s:\x27]+)\W+No such file|^ *(?P<name>\S+) - No such file'
     unless: 'bootstrap-kubelet'
     title: '{object} does not exist'
 
@@ -14,7 +14,7 @@ errors:
     kind: failure
     in: ['*']
     component: static-pods
-    line: '\[-\](?P<object>[\w/-]+) failed: '
+    pattern: '\[-\](?P<object>[\w/-]+) failed: '
     unless: 'poststarthook/' # these fail during every start
     title: 'The health check {object} fails'
 
@@ -23,7 +23,7 @@ errors:
     kind: failure
     in: ['*']
     component: host
-    line: '(?P<object>[\w@.-]+\.service)(?: +loaded +failed| is masked)|^× (?P<unit>\S+\.service) - '
+    pattern: '(?P<object>[\w@.-]+\.service)(?: +loaded +failed| is masked)|^× (?P<unit>\S+\.service) - '
     title: '{object} has failed or is masked'
 
   process-stopped:
@@ -31,7 +31,7 @@ errors:
     kind: failure
     in: ['*']
     component: host
-    line: '^ *\d+ T[a-z<+]* +(?P<object>etcd|kube\S+|containerd|crio)$'
+    pattern: '^ *\d+ T[a-z<+]* +(?P<object>etcd|kube\S+|containerd|crio)$'
     title: The process {object} was suspended by a signal
 
   port-unreachable:
@@ -39,7 +39,7 @@ errors:
     kind: failure
     in: ['*']
     component: network
-    line: '^nc: connect to (?P<object>\S+ .*port \d+) \(tcp\) (?:failed|timed out)'
+    pattern: '^nc: connect to (?P<object>\S+ .*port \d+) \(tcp\) (?:failed|timed out)'
     title: 'Cannot connect to {object}'
 
   lookup-failed:
@@ -47,7 +47,7 @@ errors:
     kind: failure
     in: ['*']
     component: network
-    line: '^curl: \(6\) Could not resolve host: (?P<object>\S+)|dial tcp: lookup (?P<name>\S+) on \S+:53: '
+    pattern: '^curl: \(6\) Could not resolve host: (?P<object>\S+)|dial tcp: lookup (?P<name>\S+) on \S+:53: '
     title: 'DNS lookup of {object} fails'
 
   etcd-member-unhealthy:
@@ -55,7 +55,7 @@ errors:
     kind: failure
     in: ['*']
     component: etcd
-    line: '^(?:member )?(?P<object>\S+) is (?:unhealthy|unreachable): '
+    pattern: '^(?:member )?(?P<object>\S+) is (?:unhealthy|unreachable): '
     title: 'The etcd member {object} is unhealthy'
 
   endpoints-empty:
@@ -63,7 +63,7 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '\bendpoints/(?P<object>\S+) +<none> '
+    pattern: '\bendpoints/(?P<object>\S+) +<none> '
     title: 'Service {object} has no endpoints'
 
   csr-pending:
@@ -71,7 +71,7 @@ errors:
     kind: failure
     in: ['*']
     component: certificates
-    line: '^(?:\S+/)?(?P<object>csr-\w+) +\d+[mhd].* Pending$'
+    pattern: '^(?:\S+/)?(?P<object>csr-\w+) +\d+[mhd].* Pending$'
     title: 'CSR {object} is Pending'
 
   scheduling-failed:
@@ -79,7 +79,7 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: 'Warning +FailedScheduling .* 0/\d+ nodes are available'
+    pattern: 'Warning +FailedScheduling .* 0/\d+ nodes are available'
     title: 'A pod cannot be scheduled'
 
   container-restarting:
@@ -87,7 +87,7 @@ errors:
     kind: failure
     in: ['*']
     component: static-pods
-    line: ' (?:seconds?|minute) ago +Exited +(?P<object>etcd|kube-\S+) +(?:[3-9]|\d\d+) '
+    pattern: ' (?:seconds?|minute) ago +Exited +(?P<object>etcd|kube-\S+) +(?:[3-9]|\d\d+) '
     title: 'The container {object} keeps exiting'
 
   cilium-node-unreachable:
@@ -95,7 +95,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: '^ *(?P<object>\S+) +[\d.]+ +(?:un)?reachable +unreachable'
+    pattern: '^ *(?P<object>\S+) +[\d.]+ +(?:un)?reachable +unreachable'
     title: 'Cilium cannot reach the pods on {object}'
 
   talos-service-unhealthy:
@@ -103,7 +103,7 @@ errors:
     kind: failure
     in: ['*']
     component: host
-    line: '^[\d.]+ +(?P<object>\w+) +(?:(?:Preparing|Waiting|Failed) +\S+|Running +Fail) +\d+[mh]'
+    pattern: '^[\d.]+ +(?P<object>\w+) +(?:(?:Preparing|Waiting|Failed) +\S+|Running +Fail) +\d+[mh]'
     title: 'The Talos service {object} is not healthy'
 
   certificate-listed-expired:
@@ -113,7 +113,7 @@ errors:
     component: certificates
     ends: true
     quotes: false
-    line: '^(?P<object>[a-z][\w.-]+) +[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d \w+ +<invalid>'
+    pattern: '^(?P<object>[a-z][\w.-]+) +[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d \w+ +<invalid>'
     title: 'The certificate {object} has expired'
     object: {certificate: '{object}', actual: expired}
     steps:
@@ -126,7 +126,7 @@ errors:
     kind: failure
     in: ['*']
     component: static-pods
-    line: '^-[rwx-]{9}.* (?P<object>(?:etcd|kube-[a-z-]+)\.ya?ml[.~_-]\S*)$'
+    pattern: '^-[rwx-]{9}.* (?P<object>(?:etcd|kube-[a-z-]+)\.ya?ml[.~_-]\S*)$'
     title: 'The kubelet treats the backup {object} as a manifest if it is in the manifest directory'
 
   cni-agent-not-ready:
@@ -134,7 +134,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: '(?:/run/flannel/subnet\.env|/var/lib/calico/nodename|/cilium\.sock: connect): no such file'
+    pattern: '(?:/run/flannel/subnet\.env|/var/lib/calico/nodename|/cilium\.sock: connect): no such file'
     title: 'The CNI agent has not started on the node'
 
   load-balancer-pending:
@@ -142,7 +142,7 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '(?P<object>\S+) +LoadBalancer +\S+ +<pending>'
+    pattern: '(?P<object>\S+) +LoadBalancer +\S+ +<pending>'
     title: 'Service {object} has no external IP address'
 
   claim-pending:
@@ -150,7 +150,7 @@ errors:
     kind: failure
     in: ['*']
     component: workloads
-    line: '(?P<object>persistentvolumeclaim/\S+) +(?:Pending|Lost) '
+    pattern: '(?P<object>persistentvolumeclaim/\S+) +(?:Pending|Lost) '
     title: '{object} is not bound'
 
   packet-too-large:
@@ -158,10 +158,9 @@ errors:
     kind: failure
     in: ['*']
     component: network
-    line: 'ping: .*[Mm]essage too long|Frag needed and DF set'
+    pattern: 'ping: .*[Mm]essage too long|Frag needed and DF set'
     title: 'The packet exceeds the path MTU'
 
-signatures:
   controller-manager.text.election-lost:
     component: controller-manager
     title: 'kube-controller-manager exited because it lost its leader lease'

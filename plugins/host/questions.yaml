@@ -267,7 +267,10 @@ signatures:
     health: degraded
     title: 'The author describes a failure'
     in: [host.units]
-    pattern: '(?i)(?:^|[.,] )(?:I|we|my|our|the|all|after|since|but|pods?|nodes?) [\w ,''-]{0,100}\b(?:can(?:no|'')t|won''t|do(?:es)?(?:n''t| not) (?:work|start|come|join)|fail(?:s|ing)|stuck|hangs?|crash\w*|keeps? \w+ing|stop(?:s|ped) \w+ing|not ?ready|times? out|unreachable|broken?)\b|не (?:работа|запуска|поднима|мо[гж])|пада[ею]т'
+    pattern:
+      - '(?i)(?:^|[.,] )(?:I|we|my|our|the|all|after|since|but|pods?|nodes?) [\w ,''-]{0,100}\b(?:can(?:no|'')t|won''t|do(?:es)?(?:n''t| not) (?:work|start|come|join)|fail(?:s|ing)|stuck|hangs?|crash\w*|keeps? \w+ing|stop(?:s|ped) \w+ing|not ?ready|times? out|unreachable|broken?)\b'
+      - '(?i)не (?:работа|запуска|поднима|мо[гж])'
+      - '(?i)пада[ею]т'
 
   host.text.client-usage:
     component: host

@@ -1,10 +1,10 @@
 # Suspects when no error gives a cause: app/diagnose/hypotheses/tracing.cpp decides which of these lines relate to a failure.
-errors:
+signatures:
   rule-in-the-way:
     order: 80
     kind: endpoint
     in: [firewall.rules]
-    line: '^(?:\[\d+:\d+\] )?(?P<object>-A \S+ .*-j (?:DROP|REJECT|[DS]NAT|NFQUEUE|REDIRECT|TPROXY)\b.*|(?:ip6?|tcp|udp|meta|iif\w*|oif\w*|th) .*\b(?:drop|reject|dport .*(?:dnat|redirect))\b.*)'
+    pattern: '^(?:\[\d+:\d+\] )?(?P<object>-A \S+ .*-j (?:DROP|REJECT|[DS]NAT|NFQUEUE|REDIRECT|TPROXY)\b.*|(?:ip6?|tcp|udp|meta|iif\w*|oif\w*|th) .*\b(?:drop|reject|dport .*(?:dnat|redirect))\b.*)'
     unless: '^\[0:0\]|packets 0 |-A (?:KUBE|CNI|cali|CILIUM|FLANNEL|DOCKER|WEAVE)|! (?:--|-p|-[io] [^l])|(?:port|state|mark|proto\w*) !='
     title: A firewall rule on {node} blocks or redirects the connection
     object: {rule: '{object}'}
@@ -18,7 +18,7 @@ errors:
     order: 80
     kind: endpoint
     in: [network.paths, network.addresses, network.connect]
-    line: '^(?:way )?(?P<object>rule \d+:\s.*|(?:blackhole|unreachable|prohibit|throw) \S+.*|(?:local )?[\d.]+ (?:via|dev) .*|[\d.]+ .*lladdr .*PERMANENT)'
+    pattern: '^(?:way )?(?P<object>rule \d+:\s.*|(?:blackhole|unreachable|prohibit|throw) \S+.*|(?:local )?[\d.]+ (?:via|dev) .*|[\d.]+ .*lladdr .*PERMANENT)'
     unless: 'lookup (?:local|main|default)\s*$|proto (?:kernel|dhcp|bird|80)|^[\d.]+ dev (?:cali|vxlan\S*\.calico|lxc|flannel)'
     title: A route on {node} drops or misroutes the traffic
     object: {route: '{object}'}

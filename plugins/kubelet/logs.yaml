@@ -100,7 +100,12 @@ signatures:
     component: kubelet
     title: The kubelet runtime endpoint is invalid
     in: [kubelet.journal*]
-    pattern: '(?:[Ff]ailed to run Kubelet|run\.go|server\.go|remote_runtime|\"command failed\")[^\n]*(?:protocol \\*\"[^\"]*\\*\" not supported|only support unix socket endpoint|unsupported scheme|[Ff]ailed to parse endpoint|parse (?:endpoint|url)|endpoint is not set|invalid endpoint)|dial unix (?P<socket>[^/\s\"\\:][^\s\"\\]*)|dial unix (?:/\S*/)?: connect|Error while dialing:? dial unix: missing address|\bendpoint=\"\" URL=\"unix://\"'
+    pattern:
+      - '(?:[Ff]ailed to run Kubelet|run\.go|server\.go|remote_runtime|\"command failed\")[^\n]*(?:protocol \\*\"[^\"]*\\*\" not supported|only support unix socket endpoint|unsupported scheme|[Ff]ailed to parse endpoint|parse (?:endpoint|url)|endpoint is not set|invalid endpoint)'
+      - 'dial unix (?P<socket>[^/\s\"\\:][^\s\"\\]*)'
+      - 'dial unix (?:/\S*/)?: connect'
+      - 'Error while dialing:? dial unix: missing address'
+      - '\bendpoint=\"\" URL=\"unix://\"'
 
   kubelet.log.exited:
     component: kubelet
@@ -242,7 +247,9 @@ signatures:
     health: degraded
     title: The kubelet was run manually from a shell
     in: [kubelet.installed]
-    pattern: '^[^\n]{0,80}(?:[#$%>] ?(?:sudo )?kubelet|[#$%>] *(?:sudo +)?/\S*bin/kubelet)(?: +--(?:config|kubeconfig|bootstrap-kubeconfig|cgroup-driver|fail-swap-on|v=|container-runtime|hostname-override|address|cluster-dns|pod-manifest-path|node-ip|register-node)\S*(?: [^-\s]\S*)?)* *(?:start|run|restart)? *$|^(?:sudo +)kubelet *$'
+    pattern:
+      - '^[^\n]{0,80}(?:[#$%>] ?(?:sudo )?kubelet|[#$%>] *(?:sudo +)?/\S*bin/kubelet)(?: +--(?:config|kubeconfig|bootstrap-kubeconfig|cgroup-driver|fail-swap-on|v=|container-runtime|hostname-override|address|cluster-dns|pod-manifest-path|node-ip|register-node)\S*(?: [^-\s]\S*)?)* *(?:start|run|restart)? *$'
+      - '^(?:sudo +)kubelet *$'
 
   kubelet.log.unknown-flag:
     component: kubelet

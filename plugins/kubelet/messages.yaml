@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   serving-certificate-missing:
     order: 20
     kind: failure
     in: ['*']
     component: kubelet
     quotes: false
-    line: ':10250/\S* remote error: tls: internal error'
+    pattern: ':10250/\S* remote error: tls: internal error'
     title: 'The kubelet has no serving certificate: its CSR is not approved'
     object: {apiObject: CertificateSigningRequest}
     steps:
@@ -20,7 +20,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'Cannot set property (?P<object>\w+), or unknown property'
+    pattern: 'Cannot set property (?P<object>\w+), or unknown property'
     title: 'systemd is too old to support the property {object}'
     object: {program: systemd}
     steps:
@@ -34,7 +34,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'wrong number of fields \(expected (?:at least )?6, got (?:[7-9]|\d\d)'
+    pattern: 'wrong number of fields \(expected (?:at least )?6, got (?:[7-9]|\d\d)'
     title: 'An entry in /proc/mounts has an unescaped space'
     object: {file: /proc/mounts}
     steps:
@@ -48,7 +48,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'failed to get rootfs info: .*(?:in cached partitions map|no partition info for device|cannot find filesystem info for device)'
+    pattern: 'failed to get rootfs info: .*(?:in cached partitions map|no partition info for device|cannot find filesystem info for device)'
     title: 'cAdvisor does not recognize the filesystem of the kubelet directory (such as Btrfs, ZFS, NFS or a RAM disk)'
     object: {file: '{path.kubelet}'}
     steps:
@@ -62,7 +62,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'Failed to enforce \w+ Reserved Cgroup Limits.*(?:does not exist|missing)|invalid configuration: cgroup-root .*doesn.t exist'
+    pattern: 'Failed to enforce \w+ Reserved Cgroup Limits.*(?:does not exist|missing)|invalid configuration: cgroup-root .*doesn.t exist'
     title: 'The configured reserved or root cgroup does not exist or lacks a controller'
     object: {resource: cgroup}
     steps:
@@ -75,7 +75,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'differs from state checkpoint policy|doesn.t match with CPUs in state|not all reserved cpus: .* are present in defaultCpuSet|expected machine state is different from the real one'
+    pattern: 'differs from state checkpoint policy|doesn.t match with CPUs in state|not all reserved cpus: .* are present in defaultCpuSet|expected machine state is different from the real one'
     title: 'The CPU or memory manager state file is stale: the policy, reservation or hardware changed'
     object: {file: '{path.kubelet}/*_manager_state'}
     steps:
@@ -88,7 +88,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'the static policy requires systemreserved|unable to determine reserved CPU resources for static policy'
+    pattern: 'the static policy requires systemreserved|unable to determine reserved CPU resources for static policy'
     title: 'The static CPU manager policy is set without reserved CPUs'
     object: {setting: reservedSystemCPUs, in: '{path.kubelet-config}'}
     steps:
@@ -101,7 +101,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'systemd not running on this host, can(?:no|.)t use systemd|systemd cgroup (?:flag passed, but systemd support|manager not available)'
+    pattern: 'systemd not running on this host, can(?:no|.)t use systemd|systemd cgroup (?:flag passed, but systemd support|manager not available)'
     title: 'The systemd cgroup driver is selected, but the host does not run systemd'
     object: {setting: cgroupDriver, in: '{path.kubelet-config}', actual: systemd}
     steps:
@@ -115,7 +115,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: '(?:fatal|FATA|Error: ).*failed to find (?P<object>cpu|cpuset) cgroup'
+    pattern: '(?:fatal|FATA|Error: ).*failed to find (?P<object>cpu|cpuset) cgroup'
     title: 'The {object} cgroup controller is disabled in the kernel or not delegated'
     object: {resource: 'cgroup {object}'}
     steps:
@@ -129,7 +129,7 @@ errors:
     in: ['*']
     component: kubelet
     quotes: false
-    line: 'plugin binary (?:directory|executable) (?P<object>\S+) did not exist'
+    pattern: 'plugin binary (?:directory|executable) (?P<object>\S+) did not exist'
     title: 'The image credential provider is not installed at {object}'
     object: {file: '{object}', actual: missing}
     steps:

@@ -15,7 +15,13 @@ signatures:
   kube-proxy.log.conntrack-refused:
     component: kube-proxy
     title: kube-proxy was denied write access to conntrack limits
-    pattern: '(?:^|[^ ]|[^:] |[^l]: )(?:open|write) /proc/sys/net/netfilter/nf_conntrack\w*: (?:permission denied|read-only file system|operation not permitted|invalid argument)|/sys/module/nf_conntrack/parameters/hashsize: (?:permission denied|operation not (?:supported|permitted)|read-only file system)|[Cc]ould not set conntrack parameters[^\n]*(?:denied|not permitted|not supported|read-only)|sysfs is not writable|/sys is read-only: cannot modify conntrack limits|(?:^|[^/])net/netfilter/nf_conntrack_(?:max|tcp\w+)[^\n]*(?:permission denied|operation not permitted|read-only)'
+    pattern:
+      - '(?:^|[^ ]|[^:] |[^l]: )(?:open|write) /proc/sys/net/netfilter/nf_conntrack\w*: (?:permission denied|read-only file system|operation not permitted|invalid argument)'
+      - '/sys/module/nf_conntrack/parameters/hashsize: (?:permission denied|operation not (?:supported|permitted)|read-only file system)'
+      - '[Cc]ould not set conntrack parameters[^\n]*(?:denied|not permitted|not supported|read-only)'
+      - 'sysfs is not writable'
+      - '/sys is read-only: cannot modify conntrack limits'
+      - '(?:^|[^/])net/netfilter/nf_conntrack_(?:max|tcp\w+)[^\n]*(?:permission denied|operation not permitted|read-only)'
 
   kube-proxy.log.ipvs:
     component: kube-proxy

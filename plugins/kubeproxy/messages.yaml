@@ -1,11 +1,11 @@
-errors:
+signatures:
   proxy-ipvs-kernel-too-old:
     order: 20
     kind: failure
     in: ['*']
     component: kube-proxy
     quotes: false
-    line: 'parseIP Error ip=\['
+    pattern: 'parseIP Error ip=\['
     title: 'The kernel is too old for the IPVS mode of this kube-proxy version'
     object: {program: kernel}
     steps:
@@ -18,7 +18,7 @@ errors:
     in: ['*']
     component: kube-proxy
     quotes: false
-    line: 'nftables mode requires kernel|unable to create (?:ipv\d )?proxier.*nft.*not supported'
+    pattern: 'nftables mode requires kernel|unable to create (?:ipv\d )?proxier.*nft.*not supported'
     title: 'The kernel does not support the nftables mode of kube-proxy'
     object: {program: kernel}
     steps:
@@ -31,7 +31,7 @@ errors:
     in: ['*']
     component: kube-proxy
     quotes: false
-    line: 'error looking for path of conntrack'
+    pattern: 'error looking for path of conntrack'
     title: 'kube-proxy cannot clear stale UDP flows because conntrack is not installed'
     object: {program: conntrack, actual: missing}
     steps:

@@ -43,7 +43,10 @@ signatures:
     health: healthy
     title: 'A NodePort does not respond'
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern: '(?i)\bnodeports?\b[^:=].{0,60}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|only|refused)|(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken).{0,40}\bnodeport|(?:localhost|127\.0\.0\.1):3[0-2]\d{3} '
+    pattern:
+      - '(?i)\bnodeports?\b[^:=].{0,60}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|only|refused)'
+      - '(?i)(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken).{0,40}\bnodeport'
+      - '(?i)(?:localhost|127\.0\.0\.1):3[0-2]\d{3} '
 
   kube-proxy.text.hairpin:
     component: kube-proxy

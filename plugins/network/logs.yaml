@@ -4,7 +4,13 @@ signatures:
     health: degraded
     title: DNS lookups fail in pods
     in: ['*']
-    pattern: '(?:read|write) udp \S+->\S+:53: i/o timeout|lookup \S+ on (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):53: (?:read udp[^\n]*i/o timeout|no such host|server misbehaving)|;; connection timed out; no servers could be reached|[Tt]emporary failure in name resolution|[Cc]ould not resolve host|plugin/errors: 2 [^\n]*i/o timeout'
+    pattern:
+      - '(?:read|write) udp \S+->\S+:53: i/o timeout'
+      - 'lookup \S+ on (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):53: (?:read udp[^\n]*i/o timeout|no such host|server misbehaving)'
+      - ';; connection timed out; no servers could be reached'
+      - '[Tt]emporary failure in name resolution'
+      - '[Cc]ould not resolve host'
+      - 'plugin/errors: 2 [^\n]*i/o timeout'
 
   firewall.log.host-firewall-on:
     component: firewall
@@ -30,20 +36,35 @@ signatures:
     component: firewall
     title: A firewall rejects traffic to a Service IP ("no route to host")
     in: ['*']
-    pattern: '(?:dial tcp (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443: (?:connect|getsockopt): no route to host|(?:dial|read) (?:udp|tcp) [^\n]*(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):53: (?:connect|read): no route to host|https://(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443/[^\n]*no route to host|https://kubernetes\.default[^\n]*no route to host|[Ff]ailed to connect to (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]) port 443[^\n]*No route to host)'
+    pattern:
+      - 'dial tcp {term.private-address}:443: (?:connect|getsockopt): no route to host'
+      - '(?:dial|read) (?:udp|tcp) [^\n]*{term.private-address}:53: (?:connect|read): no route to host'
+      - 'https://{term.private-address}:443/[^\n]*no route to host'
+      - 'https://kubernetes\.default[^\n]*no route to host'
+      - '[Ff]ailed to connect to {term.private-address} port 443[^\n]*No route to host'
 
   firewall.log.service-timeout:
     component: firewall
     health: degraded
     title: 'The IP address of the "kubernetes" Service does not respond'
     in: ['*']
-    pattern: 'dial tcp (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443: (?:i/o timeout|(?:connect|getsockopt): connection timed out)|https://(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443/[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|connection timed out)'
+    pattern:
+      - 'dial tcp (?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443: (?:i/o timeout|(?:connect|getsockopt): connection timed out)'
+      - 'https://(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+|100\.64\.\d+\.\d+|198\.1[89]\.\d+\.\d+|\[fd[0-9a-f:]+\]):443/[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|connection timed out)'
 
   firewall.log.table-missing:
     component: firewall
     title: A netfilter module is not available in the kernel
     in: ['*']
-    pattern: 'Cannot initialize: ip6?tables who\?|can''t initialize ip6?tables table [`''\"]?\w+[''\"]?: (?:Table does not exist|iptables who\?|No such file|Protocol not (?:supported|available)|Module)|[Uu]nable to initialize table ''\w+''|modprobe: (?:FATAL|ERROR|WARNING)?:? *[^\n]{0,40}[Mm]odule (?:ip6?_?tables?|ip6?table_\w+|nf_\w+|nft_\w+|xt_\w+|ip_set\w*|ebtables?\w*) not found|could not insert ''?(?:ip6?_?table\w*|nf_\w+|nft_\w+|xt_\w+|ip_set\w*)|Extension \w+ revision \d+ not supported, missing kernel module|missing kernel module\?|Perhaps ip6?tables or your kernel needs to be upgraded'
+    pattern:
+      - 'Cannot initialize: ip6?tables who\?'
+      - 'can''t initialize ip6?tables table [`''\"]?\w+[''\"]?: (?:Table does not exist|iptables who\?|No such file|Protocol not (?:supported|available)|Module)'
+      - '[Uu]nable to initialize table ''\w+'''
+      - 'modprobe: (?:FATAL|ERROR|WARNING)?:? *[^\n]{0,40}[Mm]odule (?:ip6?_?tables?|ip6?table_\w+|nf_\w+|nft_\w+|xt_\w+|ip_set\w*|ebtables?\w*) not found'
+      - 'could not insert ''?(?:ip6?_?table\w*|nf_\w+|nft_\w+|xt_\w+|ip_set\w*)'
+      - 'Extension \w+ revision \d+ not supported, missing kernel module'
+      - 'missing kernel module\?'
+      - 'Perhaps ip6?tables or your kernel needs to be upgraded'
 
   network.bgp.bird-listens:
     component: network
@@ -55,7 +76,12 @@ signatures:
   network.log.api-timeout:
     component: network
     title: Connections to the API server time out
-    pattern: 'dial tcp (?P<addr>\S+:6443): (?:i/o timeout|(?:connect|getsockopt): connection timed out)|https://(?P<url>[^/\"\s]+:6443)[^\n]*(?:net/http: request canceled|Client\.Timeout exceeded|TLS handshake timeout|http2: client connection lost|context deadline exceeded|i/o timeout)|dial tcp \S+:2380: (?:i/o timeout|(?:connect|getsockopt): (?:no route to host|connection timed out))|(?:port|:) ?(?:6443|2379|2380)[^\n]{0,40}(?:timed out|[Cc]onnection timed|filtered|No route to host)|6443/tcp +filtered'
+    pattern:
+      - 'dial tcp (?P<addr>\S+:6443): (?:i/o timeout|(?:connect|getsockopt): connection timed out)'
+      - 'https://(?P<url>[^/\"\s]+:6443)[^\n]*(?:net/http: request canceled|Client\.Timeout exceeded|TLS handshake timeout|http2: client connection lost|context deadline exceeded|i/o timeout)'
+      - 'dial tcp \S+:2380: (?:i/o timeout|(?:connect|getsockopt): (?:no route to host|connection timed out))'
+      - '(?:port|:) ?(?:6443|2379|2380)[^\n]{0,40}(?:timed out|[Cc]onnection timed|filtered|No route to host)'
+      - '6443/tcp +filtered'
 
   network.log.bad-checksum:
     component: network
@@ -88,7 +114,16 @@ signatures:
     component: network
     health: degraded
     title: No default route
-    pattern: '[Nn]o default routes?(?: found)?\b|(?:find|get|determine|detect) (?:any |a |the )?(?:IPv[46] )?default (?:route|gateway|interface)|[Uu]nable to select an IP from default routes|default route[^\n]{0,20}(?:not found|missing)|[Uu]nable to find default route|address is not available[^\n]*default|could not (?:find|get) default (?:route|gateway)|ip route get[^\n]*unreachable|RTNETLINK answers: Network is unreachable'
+    pattern:
+      - '[Nn]o default routes?(?: found)?\b'
+      - '(?:find|get|determine|detect) (?:any |a |the )?(?:IPv[46] )?default (?:route|gateway|interface)'
+      - '[Uu]nable to select an IP from default routes'
+      - 'default route[^\n]{0,20}(?:not found|missing)'
+      - '[Uu]nable to find default route'
+      - 'address is not available[^\n]*default'
+      - 'could not (?:find|get) default (?:route|gateway)'
+      - 'ip route get[^\n]*unreachable'
+      - 'RTNETLINK answers: Network is unreachable'
 
   network.log.no-route:
     component: network

@@ -16,7 +16,17 @@ signatures:
     component: runtime
     title: containerd configuration is invalid
     in: [runtime.journal]
-    pattern: '[Ff]ailed to load TOML|expected containerd config version equal to|invalid plugin key URI|Failure unmarshaling TOML|containerd config version .*is not supported|invalid disabled plugin URI|containerd: (?:invalid|unsupported) (?:config|plugin)|expected TOML table|^containerd: (?:\(\d+, \d+\)|toml:|Near line \d+)'
+    pattern:
+      - '[Ff]ailed to load TOML'
+      - 'drop-in config version \d+ higher than root config version'
+      - 'expected containerd config version equal to'
+      - 'invalid plugin key URI'
+      - 'Failure unmarshaling TOML'
+      - 'containerd config version .*is not supported'
+      - 'invalid disabled plugin URI'
+      - 'containerd: (?:invalid|unsupported) (?:config|plugin)'
+      - 'expected TOML table'
+      - '^containerd: (?:\(\d+, \d+\)|toml:|Near line \d+)'
 
   runtime.log.control-plane-pull:
     component: runtime
@@ -28,7 +38,16 @@ signatures:
     component: runtime
     title: containerd failed to load the CRI plugin
     in: [runtime.journal]
-    pattern: 'level=(?:warning|error) msg="failed to load plugin.*(?:io\.containerd\.grpc\.v1\.cri|io\.containerd\.cri\.v1\.(?:images|runtime)).*|level=warning msg="failed to load plugin".*error="invalid (?:cri image|plugin|cri) config|invalid (?:cri image|cri|plugin) config: [^\n]*cannot be set|(?:WARN|ERRO)\[[^\]]*\] failed to load plugin[^\n]*(?:io\.containerd\.grpc\.v1\.cri|invalid (?:cri image|cri|plugin) config)|load required plugin io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:images|runtime)): |[Ff]ailed to load plugin: invalid (?:cri image|cri|plugin) config|`(?:mirrors|configs\.tls|configs\.auth)` cannot be set when `config_path` is provided|no corresponding runtime configured in `(?:containerd\.)?runtimes` for `|`mirrors` is no longer supported since containerd'
+    pattern:
+      - 'level=(?:warning|error) msg="failed to load plugin.*(?:io\.containerd\.grpc\.v1\.cri|io\.containerd\.cri\.v1\.(?:images|runtime)).*'
+      - 'level=warning msg="failed to load plugin".*error="invalid (?:cri image|plugin|cri) config'
+      - 'invalid (?:cri image|cri|plugin) config: [^\n]*cannot be set'
+      - '(?:WARN|ERRO)\[[^\]]*\] failed to load plugin[^\n]*(?:io\.containerd\.grpc\.v1\.cri|invalid (?:cri image|cri|plugin) config)'
+      - 'load required plugin io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:images|runtime)): '
+      - '[Ff]ailed to load plugin: invalid (?:cri image|cri|plugin) config'
+      - '`(?:mirrors|configs\.tls|configs\.auth)` cannot be set when `config_path` is provided'
+      - 'no corresponding runtime configured in `(?:containerd\.)?runtimes` for `'
+      - '`mirrors` is no longer supported since containerd'
 
   runtime.log.crio-without-v1alpha2:
     component: runtime
@@ -79,7 +98,7 @@ signatures:
     component: runtime
     title: In-cluster registry is not responding
     in: [kubelet.journal*, runtime.journal*, workloads.events]
-    pattern: (?:pull|PullImage|resolve reference|do request)[^\n]*?[\s\"/](?P<registry>[a-z0-9-]+\.[a-z0-9-]+\.svc(?:\.[a-z0-9.-]+)?(?::[0-9]+)?)/[^\s\"]*(?:kube-|etcd|pause|coredns|calico|cilium|flannel|tigera|registry|harbor)[^\n]*(?:no such host|connection refused|i/o timeout|no route to host|deadline exceeded|server misbehaving)
+    pattern: '(?:pull|PullImage|resolve reference|do request)[^\n]*?[\s\"/](?P<registry>[a-z0-9-]+\.[a-z0-9-]+\.svc(?:\.[a-z0-9.-]+)?(?::[0-9]+)?)/[^\s\"]*(?:kube-|etcd|pause|coredns|calico|cilium|flannel|tigera|registry|harbor)[^\n]*{term.unreachable}'
 
   runtime.log.restarted-itself:
     component: runtime

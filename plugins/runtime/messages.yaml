@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   image-schema-1:
     order: 20
     kind: failure
     in: ['*']
     component: runtime
     quotes: false
-    line: 'manifest\.v1\+prettyjws\W+ is no longer supported|Pulling Schema 1 images have been deprecated and disabled'
+    pattern: 'manifest\.v1\+prettyjws\W+ is no longer supported|Pulling Schema 1 images have been deprecated and disabled'
     title: 'containerd 2 does not pull Docker schema 1 images'
     object: {apiField: spec.containers.image, in: Pod}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'short name mode is enforcing|short-name \S+ did not resolve to an alias'
+    pattern: 'short name mode is enforcing|short-name \S+ did not resolve to an alias'
     title: 'CRI-O rejects a short image name that has no registry'
     object: {apiField: spec.containers.image, in: Pod}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'https://(?P<object>[^/\s]+)/v2/.*server gave HTTP response to HTTPS client'
+    pattern: 'https://(?P<object>[^/\s]+)/v2/.*server gave HTTP response to HTTPS client'
     title: 'The registry {object} serves HTTP, but the runtime uses HTTPS'
     object: {resource: '{object}'}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: '(?i:validating (?:runtime|root|network|api|image) config): \S'
+    pattern: '(?i:validating (?:runtime|root|network|api|image) config): \S'
     title: 'CRI-O rejects its configuration'
     object: {file: /etc/crio, actual: invalid}
     steps:
@@ -58,7 +58,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'client version (?P<object>[\d.]+) is too old\. Minimum supported API version'
+    pattern: 'client version (?P<object>[\d.]+) is too old\. Minimum supported API version'
     title: 'Docker Engine no longer supports the API version {object} of its client'
     object: {program: Docker API, actual: '{object}'}
     steps:
@@ -71,7 +71,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'error loading seccomp filter.*errno 524'
+    pattern: 'error loading seccomp filter.*errno 524'
     title: 'seccomp filters cannot load: net.core.bpf_jit_limit is reached'
     object: {sysctl: net.core.bpf_jit_limit}
     steps:
@@ -84,7 +84,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'unable to allocate file descriptor table - out of memory'
+    pattern: 'unable to allocate file descriptor table - out of memory'
     title: 'The open file limit that containers inherit is too high'
     object: {setting: LimitNOFILE, in: '{unit.runtime}'}
     steps:
@@ -97,7 +97,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'pivot_root\W+[Ii]nvalid argument'
+    pattern: 'pivot_root\W+[Ii]nvalid argument'
     title: 'pivot_root fails, usually because the node runs from an initramfs or a chroot'
     object: {mount: /}
     steps:
@@ -111,7 +111,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'create (?:session key|keyring \S+): [Dd]isk quota exceeded'
+    pattern: 'create (?:session key|keyring \S+): [Dd]isk quota exceeded'
     title: 'The kernel keyring quota (kernel.keys.maxkeys) is exhausted'
     object: {sysctl: kernel.keys.maxkeys}
     steps:
@@ -125,7 +125,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'no runtime for \W*(?P<object>[\w.-]+)\W* is configured|failed to find runtime handler (?P<handler>\S+) from runtime list'
+    pattern: 'no runtime for \W*(?P<object>[\w.-]+)\W* is configured|failed to find runtime handler (?P<handler>\S+) from runtime list'
     title: 'The RuntimeClass handler {object} is not configured in the container runtime'
     object: {setting: 'runtimes.{object}', in: '{path.runtime-settings}', actual: missing}
     steps:
@@ -138,7 +138,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: '(?:ListContainers|ListPodSandbox|GenericPLEG).*message larger than max'
+    pattern: '(?:ListContainers|ListPodSandbox|GenericPLEG).*message larger than max'
     title: 'Too many dead containers or sandboxes: their list exceeds the gRPC message limit'
     object: {program: '{unit.runtime}'}
     steps:
@@ -151,7 +151,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: 'specified both as a flag and in the configuration file: (?P<object>[\w-]+)'
+    pattern: 'specified both as a flag and in the configuration file: (?P<object>[\w-]+)'
     title: 'The Docker option {object} is set both in daemon.json and as a flag'
     object: {setting: '{object}', in: /etc/docker/daemon.json}
     steps:
@@ -164,7 +164,7 @@ errors:
     in: ['*']
     component: runtime
     quotes: false
-    line: '(?i:nvml.*driver/library version mismatch)'
+    pattern: '(?i:nvml.*driver/library version mismatch)'
     title: 'The loaded NVIDIA driver and its libraries have different versions'
     object: {module: nvidia}
     steps:

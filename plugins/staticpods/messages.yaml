@@ -1,12 +1,15 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   kubeadm-version-skew:
     order: 20
     kind: failure
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'kubeadm only supports deploying clusters with the control plane version|Specified version to upgrade to \S+ is (?:too (?:high|low)|.*higher than the kubeadm)'
+    pattern:
+      - 'kubeadm only supports deploying clusters with the control plane version'
+      - 'Specified version to (?:up|down)grade to \S+ is (?:too (?:high|low)|.*higher than the kubeadm)'
+      - 'Kubeadm version \S+ can only be used to upgrade to Kubernetes version'
     title: 'Version skew: this kubeadm does not support the cluster or target version'
     object: {program: kubeadm}
     steps:
@@ -20,7 +23,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'cluster that doesn.t have a stable controlPlaneEndpoint'
+    pattern: 'cluster that doesn.t have a stable controlPlaneEndpoint'
     title: 'The cluster was created without controlPlaneEndpoint'
     object: {apiField: controlPlaneEndpoint, in: ConfigMap kube-system/kubeadm-config, actual: missing}
     steps:
@@ -33,7 +36,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'failure loading (?:certificate|key) for (?:CA|service account|front-proxy CA|etcd CA): .*no such file'
+    pattern: 'failure loading (?:certificate|key) for (?:CA|service account|front-proxy CA|etcd CA): .*no such file'
     title: 'The shared certificates were not copied to the joining control plane node'
     object: {file: '{path.pki}'}
     steps:
@@ -46,7 +49,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'error decoding (?:secret data with provided key|certificate key)'
+    pattern: 'error decoding (?:secret data with provided key|certificate key)'
     title: '--certificate-key does not match the uploaded certificates'
     object: {flag: --certificate-key, in: kubeadm, actual: invalid}
     steps:
@@ -59,7 +62,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'can not mix .--config. with arguments \[(?P<object>[^\]]+)'
+    pattern: 'can not mix .--config. with arguments \[(?P<object>[^\]]+)'
     title: 'kubeadm does not accept {object} together with --config'
     object: {flag: '--{object}', in: kubeadm}
     steps:
@@ -72,7 +75,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'cannot unmarshal (?:object|array) into Go struct field (?P<object>\S*[eE]xtraArgs) '
+    pattern: 'cannot unmarshal (?:object|array) into Go struct field (?P<object>\S*[eE]xtraArgs) '
     title: 'The format of {object} does not match the kubeadm API version'
     object: {setting: '{object}', in: kubeadm --config}
     steps:
@@ -85,7 +88,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'cluster-info\W+ is forbidden: User \W+system:anonymous'
+    pattern: 'cluster-info\W+ is forbidden: User \W+system:anonymous'
     title: 'Token discovery fails: anonymous access to cluster-info is not granted'
     object: {apiObject: 'RoleBinding kube-public/kubeadm:bootstrap-signer-clusterinfo'}
     steps:
@@ -99,7 +102,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: '^(?:error: )?accepts at most 1 arg\(s\), received|unknown command \S+ for .kubeadm (?:init|join)'
+    pattern: '^(?:error: )?accepts at most 1 arg\(s\), received|unknown command \S+ for .kubeadm (?:init|join)'
     title: 'The command line has a stray argument'
     object: {program: kubeadm}
     steps:
@@ -112,7 +115,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: '^(?:error: )?\[?(?P<object>(?:networking|discovery|nodeRegistration|apiServer|localAPIEndpoint|etcd)(?:\.[\w.]+)?): (?:Invalid|Required) value'
+    pattern: '^(?:error: )?\[?(?P<object>(?:networking|discovery|nodeRegistration|apiServer|localAPIEndpoint|etcd)(?:\.[\w.]+)?): (?:Invalid|Required) value'
     title: 'kubeadm rejects the value of {object}'
     object: {setting: '{object}', in: kubeadm --config}
     steps:
@@ -125,7 +128,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'node (?P<object>\S+) doesn.t have kubeadm\S+/cri-socket annotation'
+    pattern: 'node (?P<object>\S+) doesn.t have kubeadm\S+/cri-socket annotation'
     title: 'Node {object} has no cri-socket annotation'
     object: {apiField: metadata.annotations.kubeadm.alpha.kubernetes.io/cri-socket, in: 'Node {object}', actual: missing}
     steps:
@@ -138,7 +141,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'no flags found in file \S*kubeadm-flags\.env'
+    pattern: 'no flags found in file \S*kubeadm-flags\.env'
     title: 'This kubeadm version rejects an empty KUBELET_KUBEADM_ARGS in kubeadm-flags.env'
     object: {setting: KUBELET_KUBEADM_ARGS, in: '{path.kubelet-flags}'}
     steps:
@@ -151,7 +154,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'kubeconfig file \S+ exists already but has got the wrong (?P<object>CA cert|API Server URL)'
+    pattern: 'kubeconfig file \S+ exists already but has got the wrong (?P<object>CA cert|API Server URL)'
     title: 'A leftover kubeconfig has a different {object}'
     object: {file: '{path.kubernetes}/*.conf'}
     steps:
@@ -164,7 +167,7 @@ errors:
     in: ['*']
     component: static-pods
     quotes: false
-    line: 'cannot use \W*(?P<object>[\da-f.:]+)\W* as the bind address for the API Server'
+    pattern: 'cannot use \W*(?P<object>[\da-f.:]+)\W* as the bind address for the API Server'
     title: 'The advertise address {object} is not a routable node address'
     object: {flag: --apiserver-advertise-address, in: kubeadm, actual: '{object}'}
     steps:

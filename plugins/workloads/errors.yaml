@@ -1,9 +1,10 @@
 # Errors that name the object to change. They are recognized in any source: a log, an event or the status of an object.
-errors:
+signatures:
   admission-denied:
     order: 24
+    kind: reason
     scope: cluster
-    line: '(?P<object>(?:Validating|Mutating)AdmissionPolicy ''[^'']+''|admission webhook "[^"]+")(?: with binding \S+)? denied'
+    pattern: '(?P<object>(?:Validating|Mutating)AdmissionPolicy ''[^'']+''|admission webhook "[^"]+")(?: with binding \S+)? denied'
     title: '{object} denies the request'
     object: {apiObject: '{object}'}
     why: Admission rules also apply to system components, unless those are exempted.
@@ -14,8 +15,9 @@ errors:
 
   quota-exceeded:
     order: 24
+    kind: reason
     scope: cluster
-    line: '(?:exceeded|failed) quota: (?P<object>[\w.-]+)'
+    pattern: '(?:exceeded|failed) quota: (?P<object>[\w.-]+)'
     title: 'ResourceQuota {object} rejects new objects'
     object: {apiObject: 'ResourceQuota {object}'}
     steps:
@@ -26,7 +28,14 @@ errors:
 
   reference-missing:
     order: 25
-    line: '(?i:(?P<object>(?:configmap|secret|serviceaccount|persistentvolume(?:claim)?|storageclass|runtimeclass|resourceclaim\w*|resource claim template)(?:s|es|\.[\w.]+)? \\?"[\w.-]+\\?")) not found|no (?P<class>PriorityClass with name \S+) was found|(?P<device>device class \S+) does not exist|(?:couldn.t find|non-existent \w+) (?P<key>key:? .+)|no (?P<handler>runtime for \\?"[\w.-]+\\?") is configured|(?P<driver>driver name \S+) not found in the list'
+    kind: reason
+    pattern:
+      - '(?i:(?P<object>(?:configmap|secret|serviceaccount|persistentvolume(?:claim)?|storageclass|runtimeclass|resourceclaim\w*|resource claim template)(?:s|es|\.[\w.]+)? \\?"[\w.-]+\\?")) not found'
+      - 'no (?P<class>PriorityClass with name \S+) was found'
+      - '(?P<device>device class \S+) does not exist'
+      - '(?:couldn.t find|non-existent \w+) (?P<key>key:? .+)'
+      - 'no (?P<handler>runtime for \\?"[\w.-]+\\?") is configured'
+      - '(?P<driver>driver name \S+) not found in the list'
     title: Pod references an object that does not exist
     object: {apiObject: '{object}', actual: missing}
     steps:
@@ -35,8 +44,9 @@ errors:
 
   taint-not-tolerated:
     order: 26
+    kind: reason
     scope: cluster
-    line: 'taint \{(?P<object>(?:[^n]|n[^o]|no[^d])[^}]*)\}'
+    pattern: 'taint \{(?P<object>(?:[^n]|n[^o]|no[^d])[^}]*)\}'
     title: 'The pod does not tolerate the taint {object}'
     object: {apiField: spec.taints, in: Node, actual: '{object}'}
     steps:
@@ -46,8 +56,9 @@ errors:
 
   pod-security:
     order: 24
+    kind: reason
     scope: cluster
-    line: 'violates PodSecurity \\?"(?P<object>[\w:.]+)'
+    pattern: 'violates PodSecurity \\?"(?P<object>[\w:.]+)'
     title: The pod violates the namespace's pod-security.kubernetes.io/enforce level ({object})
     object: {apiField: metadata.labels.pod-security.kubernetes.io/enforce, in: Namespace, actual: '{object}'}
     steps:
@@ -57,7 +68,8 @@ errors:
 
   sysctl-forbidden:
     order: 25
-    line: 'forbidden sysctl: \W*(?P<object>[\w.]+)'
+    kind: reason
+    pattern: 'forbidden sysctl: \W*(?P<object>[\w.]+)'
     title: A pod sets sysctl {object}, which is not in the kubelet's allowedUnsafeSysctls
     object: {apiField: spec.securityContext.sysctls, in: Pod, actual: '{object}'}
     steps:
@@ -66,8 +78,9 @@ errors:
 
   reference-terminating:
     order: 25
+    kind: reason
     scope: cluster
-    line: '(?P<object>\w+ \\?"[\w.-]+\\?") is being deleted|in (?P<space>namespace \S+) because it is being terminated'
+    pattern: '(?P<object>\w+ \\?"[\w.-]+\\?") is being deleted|in (?P<space>namespace \S+) because it is being terminated'
     title: Pod references an object that is being deleted
     object: {apiObject: '{object}', actual: Terminating}
     steps:

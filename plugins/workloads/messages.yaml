@@ -1,12 +1,12 @@
 # Errors in pasted text that state their own cause, whichever log, event or command output carries them.
-errors:
+signatures:
   mount-helper-missing:
     order: 20
     kind: failure
     in: ['*']
     component: workloads
     quotes: false
-    line: 'you might need a /sbin/mount\.|unknown filesystem type .(?:nfs|cifs|glusterfs)|iscsiadm\W+(?:No such file|command not found|executable file not found)'
+    pattern: 'you might need a /sbin/mount\.|unknown filesystem type .(?:nfs|cifs|glusterfs)|iscsiadm\W+(?:No such file|command not found|executable file not found)'
     title: 'The storage client for this volume is not installed on the node'
     object: {program: mount.*/iscsiadm, actual: missing}
     steps:
@@ -19,7 +19,7 @@ errors:
     in: ['*']
     component: workloads
     quotes: false
-    line: 'mount\.nfs4?: access denied by server while mounting (?P<object>\S+)'
+    pattern: 'mount\.nfs4?: access denied by server while mounting (?P<object>\S+)'
     title: 'The NFS server does not export {object} to this node'
     object: {resource: '{object}'}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: workloads
     quotes: false
-    line: 'no persistent volumes available for this claim and no storage class is set'
+    pattern: 'no persistent volumes available for this claim and no storage class is set'
     title: 'The claim has no StorageClass and no matching PersistentVolume'
     object: {apiField: spec.storageClassName, in: PersistentVolumeClaim, actual: missing}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: workloads
     quotes: false
-    line: 'driver name (?P<object>\S+) not found in the list of registered CSI|CSINode \S+ does not contain driver (?P<driver>[\w.-]+)'
+    pattern: 'driver name (?P<object>\S+) not found in the list of registered CSI|CSINode \S+ does not contain driver (?P<driver>[\w.-]+)'
     title: 'The CSI driver {object} is not registered on the node'
     object: {program: '{object}', actual: missing}
     steps:
@@ -59,7 +59,7 @@ errors:
     in: ['*']
     component: workloads
     quotes: false
-    line: '(?:evicting pods?\W+(?P<name>[\w.-]+).*)?Cannot evict pod as it would violate the pod.s disruption budget'
+    pattern: '(?:evicting pods?\W+(?P<name>[\w.-]+).*)?Cannot evict pod as it would violate the pod.s disruption budget'
     title: 'A PodDisruptionBudget blocks the drain'
     object: {apiObject: PodDisruptionBudget}
     steps:
@@ -73,7 +73,7 @@ errors:
     in: ['*']
     component: workloads
     quotes: false
-    line: 'Some content in the namespace has finalizers remaining: (?P<object>\S+)'
+    pattern: 'Some content in the namespace has finalizers remaining: (?P<object>\S+)'
     title: 'The finalizer {object} blocks deletion of the namespace'
     object: {apiField: metadata.finalizers, actual: '{object}'}
     steps:

@@ -86,7 +86,17 @@ signatures:
     health: healthy
     title: Pods have connectivity problems
     in: [host.units]
-    pattern: '(?i)\b(?:pods?|containers?)\b[^\n]{0,60}\b(?:cannot|can''t|can not|unable to|do(?:es)?(?:n''t| not)|fail to) (?:reach|ping|resolve|talk|connect|communicate|access)|\b(?:dns|nodeport|clusterip|nslookup)\b[^\n]{0,40}\b(?:not work|fail|time[sd]? ?out|broken|unreachable)|;; (?:connection timed out|communications error)|\bbad address ''|不通|无法解析|\b(?:pod.to.pod|(?:cross|inter).node)\b[^\n]{0,60}(?:not work|fail|time[sd]? ?out|broken|drop)|\bno (?:internet|network|connectivity)[^\n]{0,30}\bpods?\b|\bpods?\b[^\n]{0,20}\bno (?:internet|network|connectivity)|\bpods? on (?:the |an?)?(?:other|different|second) (?:node|worker|host)'
+    pattern:
+      - '(?i)\b(?:pods?|containers?)\b[^\n]{0,60}\b(?:cannot|can''t|can not|unable to|do(?:es)?(?:n''t| not)|fail to) (?:reach|ping|resolve|talk|connect|communicate|access)'
+      - '(?i)\b(?:dns|nodeport|clusterip|nslookup)\b[^\n]{0,40}\b(?:not work|fail|time[sd]? ?out|broken|unreachable)'
+      - '(?i);; (?:connection timed out|communications error)'
+      - '(?i)\bbad address '''
+      - '(?i)不通'
+      - '(?i)无法解析'
+      - '(?i)\b(?:pod.to.pod|(?:cross|inter).node)\b[^\n]{0,60}(?:not work|fail|time[sd]? ?out|broken|drop)'
+      - '(?i)\bno (?:internet|network|connectivity)[^\n]{0,30}\bpods?\b'
+      - '(?i)\bpods?\b[^\n]{0,20}\bno (?:internet|network|connectivity)'
+      - '(?i)\bpods? on (?:the |an?)?(?:other|different|second) (?:node|worker|host)'
 
   workloads.text.volume-state:
     component: workloads

@@ -1,10 +1,10 @@
 # Stuck objects, from the lines of workloads.objects. Without a "detail" group, an event must give the reason.
-errors:
+signatures:
   node-not-ready:
     order: 70
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Node /(?P<object>\S+) ready=(?:False|Unknown) (?P<detail>.+)'
+    pattern: '^\S+ Node /(?P<object>\S+) ready=(?:False|Unknown) (?P<detail>.+)'
     ends: true
     title: Node {object} is NotReady
     why: The node's kubelet stopped posting status or reports a problem. The root cause is on that node.
@@ -19,7 +19,7 @@ errors:
     kind: stuck
     quotes: false
     in: [workloads.objects]
-    line: '^\S+ DaemonSet (?P<object>\S+/(?:kube-proxy|calico-node|cilium|kube-flannel-ds|weave-net|canal)) nodes=0 (?P<detail>nodeSelector=.*)'
+    pattern: '^\S+ DaemonSet (?P<object>\S+/(?:kube-proxy|calico-node|cilium|kube-flannel-ds|weave-net|canal)) nodes=0 (?P<detail>nodeSelector=.*)'
     unless: 'non-calico|non-existing|disabled'
     ends: true
     title: DaemonSet {object} matches no nodes
@@ -35,7 +35,7 @@ errors:
     order: 72
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Deployment (?P<object>\S+) .* refused=(?P<detail>.+)'
+    pattern: '^\S+ Deployment (?P<object>\S+) .* refused=(?P<detail>.+)'
     proof: {in: [apiserver.manifest], line: '--(?:enable|disable)-admission-plugins=.*,|--admission-control'}
     title: API server rejects pods for {object}
     why: >-
@@ -50,7 +50,7 @@ errors:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Deployment (?P<detail>\S+) wanted=[1-9]\d* made=0 paused=false refused=$'
+    pattern: '^\S+ Deployment (?P<detail>\S+) wanted=[1-9]\d* made=0 paused=false refused=$'
     proof: {in: [controller-manager.manifest, apiserver.manifest, etcd.manifest], line: '--controllers=|--leader-elect-'}
     title: Deployment pods are not being created
     why: >-
@@ -65,7 +65,7 @@ errors:
     order: 74
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet(?: state=Approved)?)(?: state=)?$'
+    pattern: '^\S+ CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet(?: state=Approved)?)(?: state=)?$'
     proof: {in: [controller-manager.manifest, apiserver.manifest, etcd.manifest], line: '--controllers=|--cluster-signing'}
     title: kubelet CSR is Pending, or its certificate has not been issued
     why: >-
@@ -81,7 +81,7 @@ errors:
     kind: stuck
     afterSeconds: 30
     in: [workloads.objects]
-    line: '^\S+ Pod (?P<object>\S+) (?:Pending|Running) unready'
+    pattern: '^\S+ Pod (?P<object>\S+) (?:Pending|Running) unready'
     proof: {in: [workloads.events], line: ' {object} (?:Unhealthy|Failed|Err|Inspect)'}
     title: '{object} does not become Ready'
     why: >-
@@ -97,7 +97,7 @@ errors:
     kind: stuck
     checks: [certificates.admin-conf, certificates.apiserver]
     in: [workloads.duties]
-    line: '^\S+ Client (?P<object>\S+) (?P<detail>.+)'
+    pattern: '^\S+ Client (?P<object>\S+) (?P<detail>.+)'
     unless: '(?i)time-?out|timed out|deadline|canceled|EOF|currently unable|reset by peer|:6443 was refused|template'
     ends: true
     title: kubectl cannot access the API with {object}
@@ -113,7 +113,7 @@ errors:
     order: 79
     kind: stuck
     in: [workloads.duties]
-    line: '^\S+ Lease (?P<detail>\S+ not renewed .*)'
+    pattern: '^\S+ Lease (?P<detail>\S+ not renewed .*)'
     ends: true
     proof: {line: '--leader-elect|--kubeconfig'}
     title: 'Control plane component has no leader: its lease is not renewed'
@@ -129,7 +129,7 @@ errors:
     order: 71
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Node /(?P<object>\S+) under=(?P<detail>.+)'
+    pattern: '^\S+ Node /(?P<object>\S+) under=(?P<detail>.+)'
     ends: true
     proof: {in: [kubelet.config], line: '^eviction|Reserved:|\.(?:available|inodesFree):'}
     title: '{object} reports resource pressure or another unhealthy node condition'
@@ -143,7 +143,7 @@ errors:
     order: 72
     kind: stuck
     in: [workloads.duties]
-    line: '^\S+ Node /(?P<object>\S+) unserved (?P<detail>.+)'
+    pattern: '^\S+ Node /(?P<object>\S+) unserved (?P<detail>.+)'
     unless: '(?i)time-?out|timed out|deadline|canceled|EOF|currently unable|reset by peer|address not allowed|User "kubernetes-admin"'
     ends: true
     proof: {in: [apiserver.manifest], line: '--kubelet-|--egress|^(?:clientCAFile|address|port|enable(?:Server|DebuggingHandlers)|mode|tls\w+):'}
@@ -161,7 +161,7 @@ errors:
     kind: stuck
     afterSeconds: 40
     in: [workloads.objects]
-    line: '^\S+ (?:Job|StatefulSet|DaemonSet) (?P<object>\S+) .*lacks-pods'
+    pattern: '^\S+ (?:Job|StatefulSet|DaemonSet) (?P<object>\S+) .*lacks-pods'
     unless: ' unseen'
     proof: {in: [workloads.events], line: ' {object} FailedCreate '}
     title: API server rejects pods for {object}
@@ -179,7 +179,7 @@ errors:
     kind: stuck
     quotes: false
     in: [workloads.objects]
-    line: '^\S+ Deployment (?P<object>\S+) (?P<detail>wanted=[1-9]\d* made=0 paused=true)'
+    pattern: '^\S+ Deployment (?P<object>\S+) (?P<detail>wanted=[1-9]\d* made=0 paused=true)'
     title: Deployment {object} is paused and has no pods
     object: {apiField: spec.paused, in: 'Deployment {object}', actual: 'true'}
     why: A paused Deployment creates no new ReplicaSet, even if its spec changes.
@@ -191,7 +191,7 @@ errors:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ (?P<detail>(?:Job|StatefulSet|DaemonSet) \S+) .*\bunseen\b'
+    pattern: '^\S+ (?P<detail>(?:Job|StatefulSet|DaemonSet) \S+) .*\bunseen\b'
     proof: {in: [controller-manager.manifest, apiserver.manifest, etcd.manifest], line: '--controllers=|--leader-elect-|--concurrent-'}
     title: Workload has not been reconciled by its controller
     why: >-
@@ -206,7 +206,7 @@ errors:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Pod (?P<detail>\S+ unseen-by=\S+)'
+    pattern: '^\S+ Pod (?P<detail>\S+ unseen-by=\S+)'
     proof: {in: [scheduler.manifest, apiserver.manifest, etcd.manifest], line: '--config=|--scheduler-name|--leader-elect-|--policy'}
     title: Pod has not been processed by any scheduler
     why: >-
@@ -221,7 +221,7 @@ errors:
     order: 78
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Pod (?P<object>\S+) unplaced (?P<detail>.+)'
+    pattern: '^\S+ Pod (?P<object>\S+) unplaced (?P<detail>.+)'
     unless: 'not-ready|unreachable|no nodes available|SchedulingGated|scheduling gates'
     title: '{object} cannot be scheduled on any node'
     why: The scheduler evaluated every node and reports why each was rejected.
@@ -235,7 +235,7 @@ errors:
     kind: stuck
     quotes: false
     in: [workloads.objects, workloads.duties]
-    line: '^\S+ (?:Pod|Namespace) /?(?P<object>\S+) undeleted (?P<detail>finalizers=\[.*|.*finalizers remaining.*|.*(?:[Ff]ail|unable).*)'
+    pattern: '^\S+ (?:Pod|Namespace) /?(?P<object>\S+) undeleted (?P<detail>finalizers=\[.*|.*finalizers remaining.*|.*(?:[Ff]ail|unable).*)'
     title: '{object} is stuck in Terminating'
     object: {apiField: metadata.finalizers, in: '{object}'}
     why: >-
@@ -250,7 +250,7 @@ errors:
     order: 75
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=(?:\d+ restarts=(?:[2-9]|\d\d+)|[12] restarts=1)) brief=true'
+    pattern: '^\S+ Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=(?:\d+ restarts=(?:[2-9]|\d\d+)|[12] restarts=1)) brief=true'
     ends: true
     title: '{object} keeps exiting before it becomes Ready'
     why: >-
@@ -266,7 +266,7 @@ errors:
     kind: stuck
     afterSeconds: 0
     in: [workloads.pods]
-    line: '^kube-system +(?P<object>(?:etcd|kube-(?:apiserver|controller-manager|scheduler))-\S+) +0/1 +(?P<detail>Error) +[1-9]\d* \(\d\d?s ago\)'
+    pattern: '^kube-system +(?P<object>(?:etcd|kube-(?:apiserver|controller-manager|scheduler))-\S+) +0/1 +(?P<detail>Error) +[1-9]\d* \(\d\d?s ago\)'
     ends: true
     title: '{object} keeps exiting before it becomes Ready'
     steps:
@@ -281,7 +281,7 @@ errors:
     afterSeconds: 40
     in: [workloads.objects]
     quotes: false
-    line: '^\S+ Pod (?P<object>\S+) (?:unplaced )?(?P<detail>(?:scheduling|readiness)Gates=.+|"Scheduling is blocked .* gates")'
+    pattern: '^\S+ Pod (?P<object>\S+) (?:unplaced )?(?P<detail>(?:scheduling|readiness)Gates=.+|"Scheduling is blocked .* gates")'
     title: Pod {object} is blocked by a scheduling or readiness gate that no controller has cleared
     object: {apiObject: 'Pod {object}'}
     steps:
@@ -294,7 +294,7 @@ errors:
     afterSeconds: 40
     in: [workloads.objects]
     quotes: false
-    line: '^\S+ Pod (?P<object>\S+) (?P<detail>initContainer=.+)'
+    pattern: '^\S+ Pod (?P<object>\S+) (?P<detail>initContainer=.+)'
     title: >-
       Pod {object} is stuck in Init: an init container without "restartPolicy: Always" never exits
     object: {apiField: spec.initContainers, in: 'Pod {object}', actual: '{detail}'}
@@ -302,6 +302,56 @@ errors:
       - text: 'Read the init container log. If it is a sidecar, set restartPolicy: Always.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/']
 
+  add-on-scaled-to-zero:
+    order: 70
+    scope: cluster
+    kind: stuck
+    in: [workloads.objects]
+    quotes: false
+    ends: true
+    pattern: '^\S+ Deployment (?P<object>\S+/(?:coredns|calico-kube-controllers)) (?P<detail>wanted=0) '
+    title: 'Deployment {object} is scaled to 0 replicas'
+    object: {apiField: spec.replicas, in: 'Deployment {object}', actual: '0'}
+    steps:
+      - text: Scale the Deployment back up.
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
+
+  container-waiting:
+    order: 75
+    kind: stuck
+    in: [workloads.objects]
+    pattern: '^\S+ Container (?P<object>\S+) (?:waits=(?:\w+Error|InvalidImageName|ErrImage\w+|ImagePullBackOff)|ended=StartError .*?) said=(?P<detail>.+)'
+    title: A container in pod {object} cannot start
+    steps:
+      - text: Check the pod's status, events and previous log.
+        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
+  container-crashing:
+    order: 76
+    kind: stuck
+    in: [workloads.objects]
+    pattern: '^\S+ Container (?P<object>\S+) ended=(?P<detail>(?:Error|OOMKilled|Completed) exit=(?P<exit>\d+)) restarts=[1-9]\d* brief=true'
+    unless: ' kube-system/(?:etcd|kube-)'
+    title: A container in pod {object} keeps exiting
+    steps:
+      - text: Check the pod's status, events and previous log.
+        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
+  pod-failed:
+    order: 76
+    kind: stuck
+    in: [workloads.objects]
+    afterSeconds: 0
+    pattern: '^\S+ Pod (?P<object>\S+) failed=(?P<detail>Evicted .*exceed.*limit.*|DeadlineExceeded.*)'
+    title: 'The kubelet terminated pod {object}'
+    steps:
+      - text: Check the pod's status, events and previous log.
+        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
+problems:
   dns-service-broken:
     order: 71
     scope: cluster
@@ -317,52 +367,3 @@ errors:
       - text: Compare the Service's selector and ports with the labels and ports of the CoreDNS pods.
         command: 'kubectl -n kube-system describe service kube-dns'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
-
-  add-on-scaled-to-zero:
-    order: 70
-    scope: cluster
-    kind: stuck
-    in: [workloads.objects]
-    quotes: false
-    ends: true
-    line: '^\S+ Deployment (?P<object>\S+/(?:coredns|calico-kube-controllers)) (?P<detail>wanted=0) '
-    title: 'Deployment {object} is scaled to 0 replicas'
-    object: {apiField: spec.replicas, in: 'Deployment {object}', actual: '0'}
-    steps:
-      - text: Scale the Deployment back up.
-    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
-
-  container-waiting:
-    order: 75
-    kind: stuck
-    in: [workloads.objects]
-    line: '^\S+ Container (?P<object>\S+) (?:waits=(?:\w+Error|InvalidImageName|ErrImage\w+|ImagePullBackOff)|ended=StartError .*?) said=(?P<detail>.+)'
-    title: A container in pod {object} cannot start
-    steps:
-      - text: Check the pod's status, events and previous log.
-        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
-    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
-
-  container-crashing:
-    order: 76
-    kind: stuck
-    in: [workloads.objects]
-    line: '^\S+ Container (?P<object>\S+) ended=(?P<detail>(?:Error|OOMKilled|Completed) exit=(?P<exit>\d+)) restarts=[1-9]\d* brief=true'
-    unless: ' kube-system/(?:etcd|kube-)'
-    title: A container in pod {object} keeps exiting
-    steps:
-      - text: Check the pod's status, events and previous log.
-        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
-    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
-
-  pod-failed:
-    order: 76
-    kind: stuck
-    in: [workloads.objects]
-    afterSeconds: 0
-    line: '^\S+ Pod (?P<object>\S+) failed=(?P<detail>Evicted .*exceed.*limit.*|DeadlineExceeded.*)'
-    title: 'The kubelet terminated pod {object}'
-    steps:
-      - text: Check the pod's status, events and previous log.
-        command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
-    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']

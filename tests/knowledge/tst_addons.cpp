@@ -7,6 +7,7 @@
 #include "kube/corefile.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
+#include "support/sourcetree.h"
 
 #include <QFile>
 #include <QRegularExpression>

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Despite its prefilter, the matcher must agree with plain RE2 running every pattern on every line.
-// Tests built-in signatures on the recorded logs, and random patterns on random lines.
+// Despite its prefilter, the matcher must agree with plain RE2 running every pattern on every line and its
+// chain. Tests built-in signatures on the recorded logs, and random patterns on random lines.
 
+#include "core/lists.h"
+#include "match/errorchain.h"
+#include "match/logrecord.h"
 #include "match/matcher.h"
 #include "support/builtinlogs.h"
 #include "support/packbuilder.h"
@@ -45,13 +48,26 @@ QStringList referenceMatches(const KnowledgeBase &knowledge, const QByteArray &t
         lines.removeLast();
     }
     QStringList hits;
+    QHash<QString, QByteArrayList> forms; // by message
+    const QStringList messages = mapped(lines, [&](const QByteArray &line) {
+        const QString message = mayHaveChain(line.left(kMaxLineLength))
+            ? logRecord(line.left(kMaxLineLength)).message
+            : QString();
+        forms.insert(message, ErrorChain(message.toUtf8()).forms());
+        return message;
+    });
     for (const Signature &signature : knowledge.signatures()) {
         const RE2 pattern(signature.pattern.toStdString(), options);
+        const auto matches = [&](const QByteArray &form) {
+            return RE2::PartialMatch({form.constData(), std::size_t(std::min(form.size(), kMaxLineLength))},
+                                     pattern);
+        };
+        QSet<QString> matching;
+        for (const auto &[message, each] : forms.asKeyValueRange()) {
+            matching += std::ranges::any_of(each, matches) ? QSet{message} : QSet<QString>();
+        }
         for (qsizetype i = 0; i < lines.size(); ++i) {
-            const QByteArray &line = lines.at(i);
-            if (RE2::PartialMatch(
-                    re2::StringPiece(line.constData(), std::size_t(std::min(line.size(), kMaxLineLength))),
-                    pattern)) {
+            if (matches(lines.at(i)) || matching.contains(messages.at(i))) {
                 hits.append(signature.id + QLatin1Char(' ') + QString::number(i + 1));
             }
         }

@@ -129,7 +129,7 @@ void TestWorkloads::everyProblemHasWords()
     QSet<QString> named;
     for (const ErrorPattern &each : m_plugins.knowledge().errorPatterns()) {
         named.insert(each.problem);
-        always.insert(each.line.isEmpty() ? each.problem : QString());
+        always.insert(each.pattern.isEmpty() ? each.problem : QString());
     }
     QSet<QString> known{QString(), u"impact"_s};
     for (const char *name : kube::kProblemNames) {

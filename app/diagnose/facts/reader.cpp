@@ -8,6 +8,7 @@
 #include "diagnose/facts/outputstatus.h"
 #include "diagnose/facts/patternfacts.h"
 #include "knowledge/syntaxes.h"
+#include "match/laterevents.h"
 #include "match/signaturepatterns.h"
 
 #include <QHash>
@@ -144,7 +145,7 @@ struct Reader::Private {
           matcher(k),
           patterns(k),
           provenance(k),
-          errorLines(std::size_t(k.errorPatterns().size())),
+          errorPatterns(k.errorPatterns()),
           watch(limits)
     {
     }
@@ -154,7 +155,7 @@ struct Reader::Private {
     Matcher matcher;
     PatternFacts patterns;
     ProvenanceClassifier provenance;
-    std::vector<LazyPattern> errorLines; ///< in the order of the knowledge
+    SignaturePatterns errorPatterns;
     QHash<QString, QStringList> factProbes;
     QHash<QString, QStringList> signatureProbes;
     mutable QMutex mutex;
@@ -238,6 +239,11 @@ void Reader::Private::search(Entry &entry) const
                     [&](const Fact &fact) { return entry.found.facts.contains(fact); });
             }
             entry.found.hits = matcher.match(entry.artifact);
+            // A node has its present state to tell what is over.
+            if (!probe || entry.artifact.note == PastedNote) {
+                entry.found.cleared =
+                    clearedLines(entry.artifact.output, knowledge.errorPatterns(), errorPatterns);
+            }
             entry.found.newestLine = newestLine(entry.artifact.output);
         }
     });
@@ -363,10 +369,9 @@ const Matcher &Reader::matcher() const
     return d->matcher;
 }
 
-const RE2 &Reader::lineOf(const ErrorPattern &errorPattern) const
+const SignaturePatterns &Reader::errorPatterns() const
 {
-    const auto index = std::size_t(&errorPattern - d->knowledge.errorPatterns().constData());
-    return d->errorLines.at(index).compiled(errorPattern.line);
+    return d->errorPatterns;
 }
 
 QStringList Reader::probesOfFact(const QString &key) const

@@ -21,11 +21,9 @@
 #include <memory>
 #include <vector>
 
-namespace re2 {
-class RE2;
-}
-
 namespace gordian {
+
+class SignaturePatterns;
 
 /// One artifact's parsed content. Holds the artifact, sharing its bytes with the case.
 struct ParsedArtifact {
@@ -36,6 +34,7 @@ struct ParsedArtifact {
     bool unparsable = false;
     UnknownReason unread = UnknownReason::None; ///< the limit that stopped parsing, if any
     QVector<SignatureHits> hits;
+    QMap<int, qsizetype> cleared; ///< see match/laterevents.h
     std::optional<RawTime> newestLine; ///< of the last lines that carry a time
 
     bool isVisible(int line, TenantText text) const
@@ -72,8 +71,8 @@ public:
     void keepOnly(const QVector<Artifact> &artifacts) const;
 
     const Matcher &matcher() const;
-    /// The `line` of one of the knowledge's error patterns, compiled on first use.
-    const re2::RE2 &lineOf(const ErrorPattern &errorPattern) const;
+    /// In the order of KnowledgeBase::errorPatterns().
+    const SignaturePatterns &errorPatterns() const;
     /// The probes whose artifacts may hold the fact.
     QStringList probesOfFact(const QString &key) const;
     /// The probes whose artifacts are searched for the signature. Equal lists share their data.

@@ -29,6 +29,8 @@ struct Hypothesis {
     QVector<Evidence> objectEvidence; ///< for a sentence that says more than the proof
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
+    QVector<LogEvidence> logged; ///< the signatures that speak for a known cause
+    bool isOnlyLogged = false; ///< nothing else does
 
     bool isObserved() const { return basis == Basis::Observed; }
 };

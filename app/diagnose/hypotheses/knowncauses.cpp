@@ -282,6 +282,9 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     result.isStale = hasProof() && log.hasStopped(logged);
     result.hasOwnError = std::ranges::any_of(m_evidenceSet.seen,
                                              [&](const LogEvidence &seen) { return isCurrentError(seen); });
+    result.logged = m_evidenceSet.seen;
+    result.isOnlyLogged =
+        !result.logged.isEmpty() && m_evidenceSet.facts.isEmpty() && m_evidenceSet.findings.isEmpty();
     CauseVerdict &verdict = result.verdict;
     verdict.id = m_rule.id;
     verdict.node = m_node;

@@ -208,8 +208,8 @@ std::optional<ObjectCauses::Group> ObjectCauses::groupOf(const kube::Failure &fa
         && (!result.isObserved() || !group.machine.isEmpty());
     result.source = mayBeOnNode ? Hypothesis::Source::Symptom : Hypothesis::Source::Dependency;
     result.isApiObject = true;
-    result.object =
-        pattern.line.contains(u"<name>") ? match->groups.value(u"name"_s) : QString(); // as in a dependency
+    result.object = pattern.pattern.contains(u"<name>") ? match->groups.value(u"name"_s)
+                                                        : QString(); // as in a dependency
     result.broken = QStringList{vertexId(verdict.node, m_component)};
     return group;
 }

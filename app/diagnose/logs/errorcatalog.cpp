@@ -76,21 +76,21 @@ std::optional<ErrorMatch> ErrorCatalog::innerError(const ErrorMatch &outerError)
     return inner && inner->isClassified() ? inner : std::nullopt;
 }
 
-/// `message` is that of `line`.
+/// `chain` is that of `line`.
 std::optional<ErrorMatch> ErrorCatalog::match(const ErrorPattern &errorPattern, const TailLine &line,
-                                              const std::string &message) const
+                                              const ErrorChain &chain) const
 {
-    const RE2 &pattern = m_facts.reader().lineOf(errorPattern);
-    std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups()) + 1);
-    if (!pattern.Match(message, 0, message.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))
-        || matches(errorPattern.unless, line.record.message)) {
+    const auto index = int(&errorPattern - m_facts.knowledge().errorPatterns().constData());
+    const auto matched = errorPattern.pattern.isEmpty()
+        ? ChainMatch()
+        : chain.match(m_facts.reader().errorPatterns().compiled(index));
+    if (!matched || matches(errorPattern.unless, line.record.message)) {
         return std::nullopt;
     }
     ErrorMatch found{&errorPattern, line, line.record.repeats, {}};
-    for (const auto &[number, name] : pattern.CapturingGroupNames()) {
-        if (const re2::StringPiece group = groups[std::size_t(number)]; !group.empty()) {
-            found.groups.insert(QString::fromStdString(name),
-                                QString::fromUtf8(group.data(), qsizetype(group.size())).trimmed());
+    for (const auto &[name, group] : matched->groups.asKeyValueRange()) {
+        if (!group.isEmpty()) {
+            found.groups.insert(name, group.trimmed());
         }
     }
     return found;
@@ -98,7 +98,7 @@ std::optional<ErrorMatch> ErrorCatalog::match(const ErrorPattern &errorPattern, 
 
 std::optional<ErrorMatch> ErrorCatalog::classifyProblem(const QString &problem, const TailLine &line) const
 {
-    const std::string text = line.record.message.toStdString();
+    const ErrorChain text(line.record.message.toUtf8());
     for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
         if (auto found = errorPattern.problem == problem ? match(errorPattern, line, text) : std::nullopt) {
             return found;
@@ -115,7 +115,7 @@ QVector<ErrorMatch> ErrorCatalog::classifyFacts(const QString &node, ErrorPatter
         for (const Fact *fact : applies ? m_facts.facts(node, pattern.fact) : QVector<const Fact *>()) {
             TailLine line{fact->source, {}, {}, {}};
             line.record.message = displayValue(fact->value);
-            if (auto found = match(pattern, line, fact->subject.toStdString())) {
+            if (auto found = match(pattern, line, ErrorChain(fact->subject.toUtf8()))) {
                 found->groups = {{QStringLiteral("object"), fact->subject},
                                  {QStringLiteral("detail"), line.record.message}};
                 all.append(*found);
@@ -129,10 +129,19 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
 {
     using enum ErrorPattern::Kind;
     const bool isLogged = line.record.isEvent || m_facts.isLog(line.source.probe);
-    const std::string text = line.record.message.toStdString();
-    for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
+    // Output that is no log is taken line by line, but it can quote one.
+    const QByteArray message = line.record.message.toUtf8();
+    ErrorChain text(message);
+    if (message == line.text.trimmed() && mayHaveChain(message)) {
+        // Without its level, a warning would read like an error.
+        const LogRecord record = logRecord(line.text);
+        text.add(ErrorChain(record.severity > LogRecord::Severity::Warning ? record.message.toUtf8()
+                                                                           : QByteArray()));
+    }
+    for (const int index : m_facts.reader().errorPatterns().candidates(text.forms().join('\n'))) {
+        const ErrorPattern &errorPattern = m_facts.knowledge().errorPatterns().at(index);
         if ((errorPattern.kind == Symptom ? Reason : errorPattern.kind) != kind
-            || !errorPattern.fact.isEmpty()
+            || !errorPattern.fact.isEmpty() || !errorPattern.clears.isEmpty()
             || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
             continue;
         }

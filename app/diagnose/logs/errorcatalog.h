@@ -6,13 +6,10 @@
 // outlive it; one thread. Lines are untrusted.
 
 #include "diagnose/logs/logtail.h"
+#include "match/errorchain.h"
 
 #include <map>
 #include <memory>
-
-namespace re2 {
-class RE2;
-}
 
 namespace gordian {
 
@@ -57,7 +54,7 @@ public:
 
 private:
     std::optional<ErrorMatch> match(const ErrorPattern &errorPattern, const TailLine &line,
-                                    const std::string &message) const;
+                                    const ErrorChain &chain) const;
     const re2::RE2 &compiled(const QString &pattern) const;
 
     const FactStore &m_facts;

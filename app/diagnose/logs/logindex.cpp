@@ -60,6 +60,19 @@ bool followsGap(const FactStore &facts, const LogLine &start)
     return time && *start.time - *time > kPauseMs;
 }
 
+/// The signature stops short of the line's innermost error, which is known to be harmless.
+bool hasHarmlessReason(const FactStore &facts, const ParsedArtifact &reading, qsizetype signature,
+                       const Hit &hit)
+{
+    const Matcher &matcher = facts.reader().matcher();
+    const QByteArrayView line = QByteArrayView(reading.artifact.output).sliced(hit.offset, hit.length);
+    return std::ranges::any_of(reading.hits, [&](const SignatureHits &each) {
+        return facts.knowledge().signatures().at(each.signature).noise
+            && std::ranges::binary_search(each.hits, hit.line, {}, &Hit::line)
+            && matcher.linksLeft(each.signature, line) < matcher.linksLeft(signature, line);
+    });
+}
+
 /// A kubectl event line last seen long ago: an event repeats within minutes while its cause persists.
 bool isOldEvent(QByteArrayView line)
 {
@@ -186,7 +199,8 @@ QVector<LogLine> LogIndex::occurrences(const QString &node, const QString &signa
         }
         const bool asked = m_facts.knowledge().probe(probe) != nullptr;
         for (const Hit &hit : *hits) {
-            if (!reading->isVisible(hit.line, m_tenantText)) {
+            if (!reading->isVisible(hit.line, m_tenantText)
+                || (!declared->noise && hasHarmlessReason(m_facts, *reading, index, hit))) {
                 continue;
             }
             LogLine line{reading, hit, std::nullopt, false};
@@ -217,8 +231,9 @@ void LogIndex::markEnded(const QString &node, QVector<LogLine> &lines) const
     for (LogLine &line : lines) {
         const auto series = times.constFind(line.reading);
         const auto newest = m_facts.timeOf(node, line.reading->newestLine);
-        line.over = line.over || isAboutRecoveredPod(m_facts, node, textOf(line), line.time)
-            || isOldEvent(textOf(line)) || (series != times.cend() && newest && hasEnded(*series, *newest));
+        line.over = line.over || line.reading->cleared.contains(line.hit.line)
+            || isAboutRecoveredPod(m_facts, node, textOf(line), line.time) || isOldEvent(textOf(line))
+            || (series != times.cend() && newest && hasEnded(*series, *newest));
     }
 }
 

@@ -33,7 +33,7 @@ void walkBack(const FactStore &facts, const ParsedArtifact &reading, const Secti
         const QByteArrayView text = output.sliced(start, std::min(end - start, kMaxTailLineLength));
         end = start - 1;
         const auto time = facts.timeOf(artifact.node, lineTime(text));
-        if (!text.isEmpty() && reading.isVisible(number, tenantText)
+        if (!text.isEmpty() && reading.isVisible(number, tenantText) && !reading.cleared.contains(number)
             && !take(
                 TailLine{{artifact.node, artifact.probe, section.name, number, number}, text, time, {}})) {
             return;

@@ -44,6 +44,13 @@ QVector<LineMeaning> meaningsOf(RuleEvaluator &eval)
         for (const Signature &signature : eval.facts().knowledge().signatures()) {
             addMeanings(eval, node, signature, all);
         }
+        for (const ParsedArtifact *reading : eval.facts().parsedArtifacts(node)) {
+            for (const auto &[line, success] : reading->cleared.asKeyValueRange()) {
+                all.append({{node, reading->artifact.probe, {}, line, line},
+                            eval.facts().knowledge().errorPatterns().at(success).title,
+                            Health::Healthy});
+            }
+        }
     }
     return all;
 }

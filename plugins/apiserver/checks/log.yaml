@@ -19,4 +19,10 @@ probes:
       - '*/pods/logs/kube-system/kube-apiserver-*/kube-apiserver*.log'
       - '*/kube-system/kube-apiserver-*/kube-apiserver.log'
     syntax: klog
-    recognize: ^==> \S*[/_]kube-apiserver[-_/]\S* <==$|^(\S+ std(out|err) [FP] )?[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+ +(\d+ (authentication|available_controller|controllerbase|dynamic_\w+|dispatcher|cacher|watcher|healthz|wrap|writers|lease)|1 (controller|server|options|instance|clientconn|handler|run|status))\.go(?P<foreign>.*(?:[Ff]ailed to (?:parse kubelet flag|run Kubelet|\w+ kubelet config)|"failed complete|[Ll]eaderelection lost))?|\[core\] .*(grpc|addrConn|SubChannel)
+    recognize:
+      - '^==> \S*[/_]kube-apiserver[-_/]\S* <==$'
+      - '^(\S+ std(out|err) [FP] )?[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+ +(\d+ {term.apiserver-source-file}|1 (controller|server|options|instance|clientconn|handler|run|status))\.go(?P<foreign>.*(?:[Ff]ailed to (?:parse kubelet flag|run Kubelet|\w+ kubelet config)|"failed complete|[Ll]eaderelection lost))?'
+      - '\[core\] .*(grpc|addrConn|SubChannel)'
+
+terms:
+  apiserver-source-file: 'authentication|available_controller|controllerbase|dynamic_\w+|dispatcher|cacher|watcher|healthz|wrap|writers|lease'

@@ -1033,3 +1033,25 @@ texts:
     ru: 'Смонтировать {object.name} в под API-сервера'
   - en: 'Add a volume for the file, and mount it read-only at the same path.'
     ru: 'Добавить том для файла и смонтировать его только для чтения по тому же пути.'
+  - en: Every server in the backend fails its health check. The API servers are down or unreachable, or the addresses or the check in haproxy.cfg are wrong. This is expected before kubeadm init.
+    ru: Ни один сервер бэкенда не проходит проверку. API-серверы не работают или недоступны, либо в haproxy.cfg неверны адреса или проверка. До kubeadm init это ожидаемо.
+  - en: HAProxy has no healthy server in the backend {object}
+    ru: У HAProxy нет работоспособных серверов в бэкенде {object}
+  - en: Find why each server is down, and test it from the load balancer.
+    ru: Выясните, почему каждый сервер считается недоступным, и проверьте его с балансировщика.
+  - en: If the API servers respond, correct the addresses or the check, and reload HAProxy.
+    ru: Если API-серверы отвечают, исправьте адреса или проверку и перезагрузите конфигурацию HAProxy.
+  - en: The reload applies to every service behind this HAProxy.
+    ru: Перезагрузка конфигурации затрагивает все службы за этим HAProxy.
+  - en: The client certificate has expired or is signed by another CA. The component reads an embedded certificate only at startup, so the error continues after a renewal until it restarts.
+    ru: Клиентский сертификат истёк или подписан другим CA. Компонент читает встроенный сертификат только при запуске, поэтому после продления ошибка сохраняется до перезапуска.
+  - en: The API server rejects the credentials of {object}
+    ru: API-сервер отклоняет учётные данные {object}
+  - en: Check the certificates on disk and the age of the container. Renew them first if they have expired.
+    ru: Проверьте сертификаты на диске и возраст контейнера. Если сертификаты истекли, сначала продлите их.
+  - en: If they are valid, stop the container; the kubelet starts a new one.
+    ru: 'Если они действительны, остановите контейнер: kubelet запустит новый.'
+  - en: The component is down on this node for a few seconds. Running pods are not affected.
+    ru: Компонент на этом узле будет недоступен несколько секунд. Работающие поды не затрагиваются.
+  - en: 'The client canceled a connection attempt that it no longer needed, which says nothing about the server or its name'
+    ru: 'Клиент отменил попытку соединения, которая ему больше не нужна; о сервере и его имени это ничего не говорит'

@@ -390,8 +390,6 @@ texts:
     ru: Сначала проверьте, кто создал каждый CSR.
   - en: Bootstrap certificate has expired
     ru: Истёк bootstrap-сертификат
-  - en: Ignition configs are outdated
-    ru: Файлы Ignition устарели
   - en: kubectl has no kubeconfig and falls back to localhost:8080
     ru: kubectl не находит kubeconfig и обращается к localhost:8080
   - en: >-

@@ -1,11 +1,11 @@
-errors:
+signatures:
   calico-migration-unsupported:
     order: 20
     kind: failure
     in: ['*']
     component: cni
     quotes: false
-    line: 'Existing Calico installation can not be managed by Tigera Operator'
+    pattern: 'Existing Calico installation can not be managed by Tigera Operator'
     title: 'The Tigera operator cannot take over the existing manifest-based Calico installation'
     object: {apiObject: DaemonSet kube-system/calico-node}
     steps:
@@ -18,7 +18,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'Cannot update an IP pool not owned by the operator'
+    pattern: 'Cannot update an IP pool not owned by the operator'
     title: 'The Installation resource lists an IP pool that the operator does not manage'
     object: {apiField: spec.calicoNetwork.ipPools, in: Installation default}
     steps:
@@ -32,7 +32,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'Unable to create token for CNI kubeconfig.*Unauthorized'
+    pattern: 'Unable to create token for CNI kubeconfig.*Unauthorized'
     title: 'The API server rejects the service account token of the calico-node pod'
     object: {apiObject: ServiceAccount calico-node}
     steps:
@@ -45,7 +45,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: '(?:Error|Received): Bad peer AS'
+    pattern: '(?:Error|Received): Bad peer AS'
     title: 'BGP peers disagree on an AS number'
     object: {apiField: spec.asNumber, in: BGPPeer}
     steps:
@@ -57,7 +57,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: '^(?:calico|ippools) +(?:(?:True|False) +(?:True|False) +| {18,})True\b|Pod calico-\S+ (?:has crash looping container|failed to pull container image)'
+    pattern: '^(?:calico|ippools) +(?:(?:True|False) +(?:True|False) +| {18,})True\b|Pod calico-\S+ (?:has crash looping container|failed to pull container image)'
     title: 'TigeraStatus reports a degraded Calico component'
 
   typha-not-found:
@@ -65,7 +65,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: 'Didn.t find any ready Typha instances|Typha discovery enabled but discovery failed'
+    pattern: 'Didn.t find any ready Typha instances|Typha discovery enabled but discovery failed'
     title: 'calico-node finds no ready Typha instance'
 
   felix-tunnel-failed:
@@ -73,13 +73,13 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device'
+    pattern: 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device'
     title: 'Felix cannot configure its tunnel interface'
 
   typha-unavailable:
     order: 64
     kind: duty
-    line: 'Didn.t find any ready Typha instances|Typha discovery enabled but discovery failed'
+    pattern: 'Didn.t find any ready Typha instances|Typha discovery enabled but discovery failed'
     title: 'calico-node finds no ready Typha instance'
     why: 'Felix and BIRD get routes and policies through Typha.'
     steps:
@@ -90,7 +90,7 @@ errors:
   felix-cannot-program:
     order: 64
     kind: duty
-    line: 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device|Bad return code from ''ipset list'
+    pattern: 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device|Bad return code from ''ipset list'
     title: 'Felix cannot program the data plane'
     why: 'Pod traffic depends on the tunnel interface and IP sets that Felix maintains.'
     steps:
@@ -105,7 +105,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'Health endpoint failed.*listen tcp \S*:(?P<object>\d+): bind: address already in use'
+    pattern: 'Health endpoint failed.*listen tcp \S*:(?P<object>\d+): bind: address already in use'
     title: 'Another process uses the Calico health port {object}'
     object: {resource: ':{object}'}
     steps:
@@ -119,7 +119,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'BPF data ?plane mode enabled but not supported by the kernel'
+    pattern: 'BPF data ?plane mode enabled but not supported by the kernel'
     title: 'The kernel does not support the Calico eBPF data plane'
     object: {apiField: spec.bpfEnabled, in: FelixConfiguration default, actual: 'true'}
     steps:
@@ -133,7 +133,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'bird6?: \S+ Socket error: bind: (?:Address not available|Cannot assign)'
+    pattern: 'bird6?: \S+ Socket error: bind: (?:Address not available|Cannot assign)'
     title: 'The BGP address of the Calico node is not assigned to any interface'
     object: {setting: IP_AUTODETECTION_METHOD, in: DaemonSet calico-node}
     steps:
@@ -147,7 +147,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: '(?:Error|Received): Bad BGP identifier'
+    pattern: '(?:Error|Received): Bad BGP identifier'
     title: 'Two BGP peers have the same router ID'
     object: {setting: CALICO_ROUTER_ID, in: DaemonSet calico-node}
     steps:
@@ -160,7 +160,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'no matches for kind \W+\w+\W+ in version \W+projectcalico\.org/v3|Unable to \w+ IP pools while Calico API server is unavailable'
+    pattern: 'no matches for kind \W+\w+\W+ in version \W+projectcalico\.org/v3|Unable to \w+ IP pools while Calico API server is unavailable'
     title: 'The projectcalico.org/v3 API is not served: the Calico API server is missing or unavailable'
     object: {apiObject: APIService v3.projectcalico.org}
     steps:
@@ -174,7 +174,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'ImageSets exist but none with the expected name|Error validating ImageSet'
+    pattern: 'ImageSets exist but none with the expected name|Error validating ImageSet'
     title: 'No valid ImageSet matches the Calico version of the Tigera operator'
     object: {apiObject: ImageSet}
     steps:
@@ -188,7 +188,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: '--allow-version-mismatch to override|Failed to \w+ resources?: [Vv]ersion mismatch'
+    pattern: '--allow-version-mismatch to override|Failed to \w+ resources?: [Vv]ersion mismatch'
     title: 'The calicoctl version differs from the Calico version of the cluster'
     object: {program: calicoctl}
     steps:
@@ -200,7 +200,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: 'bird6?: Netlink: (?:Network is|Invalid argument)|route_table\.go \d+: Failed to (?:add|synchronize) rout'
+    pattern: 'bird6?: Netlink: (?:Network is|Invalid argument)|route_table\.go \d+: Failed to (?:add|synchronize) rout'
     title: 'Calico cannot add routes to the kernel'
 
   # Every calico-node pod fails its first readiness probes.
@@ -209,7 +209,7 @@ errors:
     kind: failure
     in: ['*']
     component: cni
-    line: '(?:calico/|Number of )(?P<name>node)(?: is not ready: (?:BIRD6?|felix) is not ready|\(s\) with BGP peering established = 0)'
+    pattern: '(?:calico/|Number of )(?P<name>node)(?: is not ready: (?:BIRD6?|felix) is not ready|\(s\) with BGP peering established = 0)'
     unless: '\(x\d{2,} over '
     title: 'calico-node fails its readiness probe'
 
@@ -217,5 +217,5 @@ errors:
     order: 98
     kind: success
     in: ['*']
-    line: '\bcalico-(?P<name>node)-\w+ +1/1 +Running +0 '
+    pattern: '\bcalico-(?P<name>node)-\w+ +1/1 +Running +0 '
     title: 'A calico-node pod is ready'

@@ -73,7 +73,16 @@ signatures:
     health: healthy
     title: 'A process in calico-node is not ready'
     in: [host.units, kubelet.journal, workloads.*, cni.agent-log]
-    pattern: '[Ff]elix is not (?:ready|live)|unable to connect to BIRDv[46] socket|confd is not live|calico-node-\S+ has crash looping container|calico-node-\w+ +0/1 +(?:Running|Init:(?:Crash|Error|\d)|Crash|Error|Completed)|Unable to open configuration file \S+bird|bird6?: (?:Cannot|Unable to) |Calico node failed to start|datastore is unauthorized'
+    pattern:
+      - '[Ff]elix is not (?:ready|live)'
+      - 'unable to connect to BIRDv[46] socket'
+      - 'confd is not live'
+      - 'calico-node-\S+ has crash looping container'
+      - 'calico-node-\w+ +0/1 +(?:Running|Init:(?:Crash|Error|\d)|Crash|Error|Completed)'
+      - 'Unable to open configuration file \S+bird'
+      - 'bird6?: (?:Cannot|Unable to) '
+      - 'Calico node failed to start'
+      - 'datastore is unauthorized'
 
   cni.text.calico-tunnel:
     component: cni

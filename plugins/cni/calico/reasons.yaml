@@ -1,12 +1,12 @@
 # Messages that state their own cause, in pasted text and on live nodes.
-errors:
+signatures:
   calico-directory-not-writable:
     order: 20
     kind: failure
     in: ['*']
     component: cni
     quotes: false
-    line: &directory-not-writable-line 'found no writeable directory, exiting'
+    pattern: &directory-not-writable-line 'found no writeable directory, exiting'
     title: &directory-not-writable-title 'The Calico install-cni container cannot write to the CNI binary directory'
     object: &directory-not-writable-object {file: '{path.cni-programs}'}
     steps: &directory-not-writable-steps
@@ -20,7 +20,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &setting-invalid-line '(?:Invalid CIDR|Unrecognized \w+ mode) specified in CALICO_|Invalid (?:CIDR \S+ for )?IP autodetection method|Invalid (?:blocksize \d+|node selector .*) for version [46]|Invalid configuration with NO_DEFAULT_POOLS|AS number specified in the environment \S+ is not valid'
+    pattern: &setting-invalid-line '(?:Invalid CIDR|Unrecognized \w+ mode) specified in CALICO_|Invalid (?:CIDR \S+ for )?IP autodetection method|Invalid (?:blocksize \d+|node selector .*) for version [46]|Invalid configuration with NO_DEFAULT_POOLS|AS number specified in the environment \S+ is not valid'
     title: &setting-invalid-title 'An environment variable of calico-node has an invalid value'
     object: &setting-invalid-object {apiField: spec.template.spec.containers.env, in: DaemonSet calico-node, actual: invalid}
     steps: &setting-invalid-steps
@@ -33,7 +33,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &requested-pool-missing-line '(?:the given|error parsing) pool \W+(?P<object>[\w.:/-]+)\W+(?:does not exist, or is not enabled|invalid CIDR)'
+    pattern: &requested-pool-missing-line '(?:the given|error parsing) pool \W+(?P<object>[\w.:/-]+)\W+(?:does not exist, or is not enabled|invalid CIDR)'
     title: &requested-pool-missing-title 'The requested Calico IP pool {object} is missing or disabled'
     object: &requested-pool-missing-object {apiObject: 'IPPool {object}'}
     steps: &requested-pool-missing-steps
@@ -47,7 +47,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &block-limit-line 'cannot allocate new block due to per host block limit|limit of \d+ blocks reached for this node'
+    pattern: &block-limit-line 'cannot allocate new block due to per host block limit|limit of \d+ blocks reached for this node'
     title: &block-limit-title 'The node has reached its limit of Calico IPAM blocks'
     object: &block-limit-object {apiField: spec.maxBlocksPerHost, in: IPAMConfig default}
     steps: &block-limit-steps
@@ -61,7 +61,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &tunnel-parent-missing-line '[Uu]nable to find parent interface with address (?P<object>[\da-f.:]+)'
+    pattern: &tunnel-parent-missing-line '[Uu]nable to find parent interface with address (?P<object>[\da-f.:]+)'
     title: &tunnel-parent-missing-title 'The Calico node address {object} is not assigned to any interface'
     object: &tunnel-parent-missing-object {resource: '{object}', actual: missing}
     steps: &tunnel-parent-missing-steps
@@ -75,7 +75,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &vxlan-conflict-line 'Failed (?:to )?(?:configure|set) (?:VXLAN )?tunnel device.*(?:file exists|address already in use)'
+    pattern: &vxlan-conflict-line 'Failed (?:to )?(?:configure|set) (?:VXLAN )?tunnel device.*(?:file exists|address already in use)'
     title: &vxlan-conflict-title 'Another VXLAN interface or process uses the VNI or UDP port of vxlan.calico'
     object: &vxlan-conflict-object {link: vxlan.calico}
     steps: &vxlan-conflict-steps
@@ -89,7 +89,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &tunnel-unsupported-line 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device.*(?:operation not supported|[Uu]nknown device type)'
+    pattern: &tunnel-unsupported-line 'Failed (?:to )?(?:configure|add) (?:VXLAN |IPIP )?tunnel device.*(?:operation not supported|[Uu]nknown device type)'
     title: &tunnel-unsupported-title 'The kernel lacks the vxlan or ipip module that the Calico IP pool needs'
     object: &tunnel-unsupported-object {module: 'vxlan, ipip', actual: missing}
     steps: &tunnel-unsupported-steps
@@ -103,7 +103,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &mark-bits-line 'Not enough mark bits available'
+    pattern: &mark-bits-line 'Not enough mark bits available'
     title: &mark-bits-title 'The iptablesMarkMask of Felix has too few bits'
     object: &mark-bits-object {apiField: spec.iptablesMarkMask, in: FelixConfiguration default}
     steps: &mark-bits-steps
@@ -116,7 +116,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &node-name-unknown-line 'resource does not exist: Node\((?P<object>[^)]+)\)'
+    pattern: &node-name-unknown-line 'resource does not exist: Node\((?P<object>[^)]+)\)'
     title: &node-name-unknown-title 'Calico uses the node name {object}, but no Node has that name'
     object: &node-name-unknown-object {file: /var/lib/calico/nodename, actual: '{object}'}
     steps: &node-name-unknown-steps
@@ -130,7 +130,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: &route-taken-line 'Dst: (?P<object>[\da-f.:]+)/.*already exists for an interface other than'
+    pattern: &route-taken-line 'Dst: (?P<object>[\da-f.:]+)/.*already exists for an interface other than'
     title: &route-taken-title 'The pod address {object} already has a route: it is assigned twice, or the route is stale'
     object: &route-taken-object {route: '{object}'}
     steps: &route-taken-steps
@@ -141,7 +141,8 @@ errors:
   # The same messages as the reason for a failure on a live node.
   calico-directory-not-writable-live:
     order: 15
-    line: *directory-not-writable-line
+    kind: reason
+    pattern: *directory-not-writable-line
     title: *directory-not-writable-title
     object: *directory-not-writable-object
     steps: *directory-not-writable-steps
@@ -149,7 +150,8 @@ errors:
 
   calico-setting-invalid-live:
     order: 15
-    line: *setting-invalid-line
+    kind: reason
+    pattern: *setting-invalid-line
     title: *setting-invalid-title
     object: *setting-invalid-object
     steps: *setting-invalid-steps
@@ -157,7 +159,8 @@ errors:
 
   calico-requested-pool-missing-live:
     order: 15
-    line: *requested-pool-missing-line
+    kind: reason
+    pattern: *requested-pool-missing-line
     title: *requested-pool-missing-title
     object: *requested-pool-missing-object
     steps: *requested-pool-missing-steps
@@ -165,7 +168,8 @@ errors:
 
   calico-block-limit-live:
     order: 15
-    line: *block-limit-line
+    kind: reason
+    pattern: *block-limit-line
     title: *block-limit-title
     object: *block-limit-object
     steps: *block-limit-steps
@@ -173,7 +177,8 @@ errors:
 
   calico-node-name-unknown-live:
     order: 15
-    line: *node-name-unknown-line
+    kind: reason
+    pattern: *node-name-unknown-line
     title: *node-name-unknown-title
     object: *node-name-unknown-object
     steps: *node-name-unknown-steps
@@ -181,7 +186,8 @@ errors:
 
   calico-route-taken-live:
     order: 15
-    line: *route-taken-line
+    kind: reason
+    pattern: *route-taken-line
     title: *route-taken-title
     object: *route-taken-object
     steps: *route-taken-steps
@@ -189,7 +195,8 @@ errors:
 
   calico-tunnel-parent-missing-live:
     order: 15
-    line: *tunnel-parent-missing-line
+    kind: reason
+    pattern: *tunnel-parent-missing-line
     title: *tunnel-parent-missing-title
     object: *tunnel-parent-missing-object
     steps: *tunnel-parent-missing-steps
@@ -197,7 +204,8 @@ errors:
 
   felix-vxlan-conflict-live:
     order: 15
-    line: *vxlan-conflict-line
+    kind: reason
+    pattern: *vxlan-conflict-line
     title: *vxlan-conflict-title
     object: *vxlan-conflict-object
     steps: *vxlan-conflict-steps
@@ -205,7 +213,8 @@ errors:
 
   felix-tunnel-unsupported-live:
     order: 15
-    line: *tunnel-unsupported-line
+    kind: reason
+    pattern: *tunnel-unsupported-line
     title: *tunnel-unsupported-title
     object: *tunnel-unsupported-object
     steps: *tunnel-unsupported-steps
@@ -213,7 +222,8 @@ errors:
 
   felix-mark-bits-live:
     order: 15
-    line: *mark-bits-line
+    kind: reason
+    pattern: *mark-bits-line
     title: *mark-bits-title
     object: *mark-bits-object
     steps: *mark-bits-steps
@@ -222,8 +232,9 @@ errors:
   # On the usual ports, this error is a symptom of the API server or of kube-proxy.
   calico-api-endpoint-overridden:
     order: 15
+    kind: reason
     component: calico-node
-    line: '"https://(?P<object>[^/"]+)/apis?/.*dial tcp'
+    pattern: '"https://(?P<object>[^/"]+)/apis?/.*dial tcp'
     unless: ':6?443/api'
     title: 'calico-node is configured with an API server endpoint that does not respond: {object}'
     object: {setting: 'KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT', in: DaemonSet calico-node, actual: '{object}'}

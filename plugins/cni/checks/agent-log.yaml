@@ -19,4 +19,9 @@ probes:
     syntax: klog
     seconds: 8
     kilobytes: 512
-    recognize: '^==> \S*[/_](calico|tigera|kube-flannel|cilium|weave)[-_/]\S* <==$|^(\S+ std(out|err) [FP] )?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \[(DEBUG|INFO|WARNING|ERROR|FATAL|PANIC)\]\[\d+\] |^(\S+ std(out|err) [FP] )?bird6?: |(main|match)\.go:\d+\] (Determining|Using interface|Defaulting external)|level=\w+ msg=.* subsys='
+    recognize:
+      - '^==> \S*[/_](calico|tigera|kube-flannel|cilium|weave)[-_/]\S* <==$'
+      - '^(\S+ std(out|err) [FP] )?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ \[(DEBUG|INFO|WARNING|ERROR|FATAL|PANIC)\]\[\d+\] '
+      - '^(\S+ std(out|err) [FP] )?bird6?: '
+      - '(main|match)\.go:\d+\] (Determining|Using interface|Defaulting external)'
+      - 'level=\w+ msg=.* subsys='

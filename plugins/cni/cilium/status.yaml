@@ -27,11 +27,11 @@ facts:
   cni.cilium-peer-without-pods:
     type: text
     from: [cni.cilium-status]
-    pattern: '"health-endpoint":\{"primary-address":\{"http":\{[^{}]*"status":"[^{}]+\},"icmp":\{[^{}]*"status":"[^{}]+\}[^{}]*\}(?:,"secondary-addresses":(?:null|\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\]))?\},"host":\{"primary-address":\{"http":\{[^{}]*"latency":\d+\}(?:,"icmp":\{[^{}]*\})?[^{}]*\}(?:,"secondary-addresses":(?:null|\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\]))?\},"name":"(?P<value>[^"]+)'
+    pattern: '"health-endpoint":\{"primary-address":\{"http":\{[^{}]*"status":"[^{}]+\},"icmp":\{[^{}]*"status":"[^{}]+\}[^{}]*\}{term.secondary-addresses}?\},"host":\{"primary-address":\{"http":\{[^{}]*"latency":\d+\}(?:,"icmp":\{[^{}]*\})?[^{}]*\}{term.secondary-addresses}?\},"name":"(?P<value>[^"]+)'
   cni.cilium-peer-down:
     type: text
     from: [cni.cilium-status]
-    pattern: '"host":\{"primary-address":\{"http":\{[^{}]*"status":"[^{}]+\},"icmp":\{[^{}]*"status":"[^{}]+\}[^{}]*\}(?:,"secondary-addresses":(?:null|\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\]))?\},"name":"(?P<value>[^"]+)'
+    pattern: '"host":\{"primary-address":\{"http":\{[^{}]*"status":"[^{}]+\},"icmp":\{[^{}]*"status":"[^{}]+\}[^{}]*\}{term.secondary-addresses}?\},"name":"(?P<value>[^"]+)'
   cni.cilium-latency: {type: int, from: [cni.cilium-status], pattern: '\A.*?"latency":(?P<value>\d+)', section: peers}
 
 checks:
@@ -59,3 +59,6 @@ checks:
         degraded: 'Node {cni.cilium-peer-down} responds to Cilium neither on ICMP nor on TCP port 4240'
       - {if: cni.cilium-latency exists, healthy: 'Cilium reports no unreachable nodes'}
     otherwise: {unknown: 'No Cilium status available'}
+
+terms:
+  secondary-addresses: ',"secondary-addresses":(?:null|\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\])'

@@ -1,11 +1,11 @@
-errors:
+signatures:
   flannel-stale-address:
     order: 20
     kind: failure
     in: ['*']
     component: cni
     quotes: false
-    line: 'interface (?P<object>flannel\S+): link has incompatible addresses'
+    pattern: 'interface (?P<object>flannel\S+): link has incompatible addresses'
     title: '{object} has an extra or stale IP address'
     object: {link: '{object}'}
     steps:
@@ -18,7 +18,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'fetch network config: (?:100: Key not found|client: response is invalid json)|flannel config not found in etcd'
+    pattern: 'fetch network config: (?:100: Key not found|client: response is invalid json)|flannel config not found in etcd'
     title: 'Flannel finds no network configuration in etcd'
     object: {flag: --etcd-prefix, in: flanneld}
     steps:
@@ -31,7 +31,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'SubnetManager: env variables POD_NAME and POD_NAMESPACE must be set'
+    pattern: 'SubnetManager: env variables POD_NAME and POD_NAMESPACE must be set'
     title: 'Flannel has neither NODE_NAME nor POD_NAME and POD_NAMESPACE'
     object: {setting: 'POD_NAME, POD_NAMESPACE', in: DaemonSet kube-flannel-ds, actual: missing}
     steps:
@@ -44,7 +44,7 @@ errors:
     in: ['*']
     component: cni
     quotes: false
-    line: 'failed to add vxlanRoute .*: network is down'
+    pattern: 'failed to add vxlanRoute .*: network is down'
     title: 'Flannel cannot add routes because its VXLAN interface is down'
     object: {link: flannel.1, actual: DOWN}
     steps:

@@ -38,8 +38,8 @@ texts:
     ru: 'Flannel потерял туннель или маршруты'
   - en: 'Pods cannot reach external addresses'
     ru: 'Поды не достигают внешних адресов'
-  - en: 'Pod traffic between nodes fails'
-    ru: 'Трафик подов между узлами не проходит'
+  - en: 'A pod IP address is unreachable'
+    ru: 'IP-адрес пода недоступен'
   - en: 'whether a policy, a route or a blocked tunnel port drops the packets'
     ru: 'что отбрасывает пакеты: политика, маршрут или закрытый порт туннеля'
   - en: 'whether flannel.1 has the MAC and IP addresses that other nodes expect, and whether a network manager controls it'
@@ -90,10 +90,6 @@ texts:
     ru: 'Состояние агента Cilium'
   - en: 'Cilium agent status and cluster health'
     ru: 'Состояние агента Cilium и связность кластера'
-  - en: 'The firewall was reloaded'
-    ru: 'Файрвол был перезагружен'
-  - en: 'A hostPort does not respond'
-    ru: 'hostPort не отвечает'
   - en: 'No hostPort detected'
     ru: 'hostPort не обнаружен'
   - en: 'hostPort rules exist'
@@ -587,8 +583,6 @@ texts:
     ru: Убедитесь, что BGP-сессии в состоянии Established.
   - en: A BGP peer uses a bridge IP address
     ru: BGP-пир использует IP-адрес моста
-  - en: Calico address differs from the node IP address
-    ru: Адрес Calico отличается от IP-адреса узла
   - en: The pasted text mentions Calico IP autodetection
     ru: Во вставленном тексте упоминается автоопределение IP в Calico
   - en: Calico IP pool is outside the cluster pod CIDR
@@ -830,8 +824,8 @@ texts:
     ru: Убедитесь, что узел перешёл в Ready.
   - en: CoreDNS is in Pending or ContainerCreating
     ru: CoreDNS в состоянии Pending или ContainerCreating
-  - en: CNI configuration directory is empty
-    ru: Каталог конфигурации CNI пуст
+  - en: 'CNI configuration directory is missing'
+    ru: 'Каталог конфигурации CNI отсутствует'
   - en: Network add-on's etcd certificates are missing on the node
     ru: На узле нет сертификатов etcd для сетевого плагина
   - en: The network add-on on {node} cannot find its etcd certificate
@@ -1003,8 +997,6 @@ texts:
     ru: Runtime перестал отслеживать каталог конфигурации CNI
   - en: CNI config directory was deleted
     ru: Каталог конфигурации CNI был удалён
-  - en: Restarting the runtime resolved the issue
-    ru: Перезапуск runtime устранил проблему
   - en: Restart containerd so that it watches the CNI config directory again
     ru: 'Перезапустить containerd, чтобы он снова отслеживал каталог конфигурации CNI'
   - en: Dual-stack CIDRs are not configured
@@ -1267,8 +1259,6 @@ texts:
     ru: Во вставленном тексте упоминается файл конфигурации Flannel
   - en: The pasted text mentions a Weave config file
     ru: Во вставленном тексте упоминается файл конфигурации Weave
-  - en: Another CNI plugin was installed previously
-    ru: Ранее был установлен другой плагин CNI
   - en: The pasted text mentions a runtime's default bridge config
     ru: 'Во вставленном тексте упоминается конфигурация bridge-сети, поставляемая с runtime'
   - en: Pods have IP addresses from the runtime's default bridge
@@ -1425,8 +1415,6 @@ texts:
     ru: TLS handshake зависает
   - en: The pasted text mentions a packet size test
     ru: Во вставленном тексте упоминается проверка размера пакетов
-  - en: Large packets stall while small ones get through
-    ru: Большие пакеты не проходят, а маленькие проходят
   - en: The pasted text mentions MTU
     ru: Во вставленном тексте упоминается MTU
   - en: Tunnel MTU equals the interface MTU
@@ -1449,12 +1437,8 @@ texts:
       не в тот кластер, хотя по отдельности каждый настроен верно.
   - en: Pod connections time out because replies are routed to the other cluster.
     ru: Подключения подов завершаются по таймауту, так как ответы уходят в другой кластер.
-  - en: >-
-      Two nodes have different service account keys but the same --cluster-cidr, and API connections time out.
-      Alternatively, the pasted text or a log reports overlapping cluster CIDRs.
-    ru: >-
-      У двух узлов разные ключи сервисных аккаунтов, но одинаковый --cluster-cidr, и есть таймауты подключения к API.
-      Либо во вставленном тексте или в логе сказано о пересечении CIDR кластеров.
+  - en: 'Two nodes have different service account keys but the same --cluster-cidr, and API connections time out. Alternatively, Submariner reports overlapping cluster CIDRs.'
+    ru: 'У двух узлов разные ключи сервисных аккаунтов, но одинаковый --cluster-cidr, а соединения с API завершаются по таймауту. Либо Submariner сообщает о пересечении CIDR кластеров.'
   - en: Check the route to a pod in this cluster.
     ru: Проверьте маршрут к поду этого кластера.
   - en: Compare the pod CIDRs of both clusters.
@@ -1465,8 +1449,6 @@ texts:
     ru: >-
       Задайте одному из кластеров другой CIDR подов или разделите их маршрутизацию. Сменить CIDR на ходу сложно, поэтому пересоздайте меньший из
       кластеров.
-  - en: The pasted text says that two clusters share a pod CIDR
-    ru: Во вставленном тексте сказано, что у двух кластеров общий CIDR подов
   - en: Connected clusters have overlapping CIDRs
     ru: CIDR связанных кластеров пересекаются
   - en: Stale cni0 bridge has an IP address from a different CIDR
@@ -1896,8 +1878,8 @@ texts:
     ru: В списке файлов есть конфигурации CNI
   - en: 'File listing includes the "loopback" CNI plugin'
     ru: В списке файлов есть CNI-плагин loopback
-  - en: Node has multiple network interfaces
-    ru: У узла несколько сетевых интерфейсов
+  - en: 'The pasted text mentions Vagrant or VirtualBox'
+    ru: 'Во вставленном тексте упоминается Vagrant или VirtualBox'
   - en: The pasted text mentions the Tigera operator
     ru: Во вставленном тексте упоминается оператор Tigera
   - en: Pod network (CNI)
@@ -2253,3 +2235,119 @@ texts:
     ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'New pods use the earlier configuration; running pods keep theirs.'
     ru: 'Новые поды получат прежнюю конфигурацию; у работающих она не изменится.'
+  - en: The agent tests the kernel at startup and exits at the first test that fails. A kernel that is new enough also fails if it was built without the feature, or if the agent is not allowed to load eBPF programs.
+    ru: При запуске агент проверяет ядро и завершается на первой неудачной проверке. Достаточно новое ядро тоже не проходит ее, если собрано без этой функции или агенту запрещено загружать программы eBPF.
+  - en: 'Cilium''s kernel check fails: the kernel lacks an eBPF feature, or hardening or a bug blocks the check'
+    ru: 'Проверка ядра в Cilium не проходит: в ядре нет функции eBPF либо проверке мешает усиление защиты или ошибка'
+  - en: Compare the kernel version and build options with those that the error names.
+    ru: Сравните версию ядра и параметры его сборки с указанными в ошибке.
+  - en: If they match, check whether the node is itself a container that restricts eBPF.
+    ru: Если они подходят, проверьте, не является ли сам узел контейнером, который ограничивает eBPF.
+  - en: Otherwise, install a kernel that your Cilium version supports.
+    ru: Иначе установите ядро, которое поддерживает ваша версия Cilium.
+  - en: A new kernel requires a reboot, which stops the pods on the node. Drain the node first.
+    ru: Новое ядро требует перезагрузки, которая останавливает поды на узле. Сначала выполните drain узла.
+  - en: The agent exits if it is configured for IPv6 and /proc/net/if_inet6 does not exist. The usual reason is ipv6.disable=1 on the kernel command line.
+    ru: Агент завершается, если настроен на IPv6, а файла /proc/net/if_inet6 нет. Обычная причина — ipv6.disable=1 в командной строке ядра.
+  - en: IPv6 is enabled in Cilium but disabled in the kernel of the node
+    ru: IPv6 включен в Cilium, но отключен в ядре узла
+  - en: Find where IPv6 is disabled.
+    ru: Найдите, где отключен IPv6.
+  - en: Remove that setting and reboot. If the cluster does not use IPv6, set the Helm value ipv6.enabled to false instead.
+    ru: Удалите эту настройку и перезагрузите узел. Если кластер не использует IPv6, вместо этого задайте значение Helm ipv6.enabled равным false.
+  - en: A reboot stops the pods on the node. Disabling IPv6 in Cilium breaks IPv6 pod traffic on all nodes.
+    ru: Перезагрузка останавливает поды на узле. Отключение IPv6 в Cilium нарушает IPv6-трафик подов на всех узлах.
+  - en: Some Cilium and Calico releases open XFRM and netfilter netlink sockets even when IPsec is off. Minimal kernels often omit these modules.
+    ru: Некоторые выпуски Cilium и Calico открывают netlink-сокеты XFRM и netfilter, даже когда IPsec выключен. В минимальных ядрах этих модулей часто нет.
+  - en: The kernel lacks a netlink family that the network add-on opens, usually XFRM
+    ru: В ядре нет семейства netlink, которое открывает сетевой плагин, обычно XFRM
+  - en: Check whether the running kernel has the modules.
+    ru: Проверьте, есть ли эти модули у работающего ядра.
+  - en: Load them. If they do not exist, install the extra modules package for this kernel, or a kernel with CONFIG_XFRM_USER.
+    ru: Загрузите их. Если их нет, установите пакет дополнительных модулей для этого ядра или ядро с CONFIG_XFRM_USER.
+  - en: The network agent cannot create its WireGuard interface, so it does not start. WireGuard is part of Linux 5.6 and later, if the kernel was built with it.
+    ru: Сетевой агент не может создать интерфейс WireGuard и не запускается. WireGuard входит в Linux 5.6 и новее, если ядро собрано с ним.
+  - en: WireGuard encryption is enabled, but the kernel has no WireGuard support
+    ru: Шифрование WireGuard включено, но ядро не поддерживает WireGuard
+  - en: Check whether the running kernel has the module.
+    ru: Проверьте, есть ли этот модуль у работающего ядра.
+  - en: Load the module. If it does not exist, install it or a kernel that includes it.
+    ru: Загрузите модуль. Если его нет, установите его или ядро, в которое он входит.
+  - en: Cilium and other eBPF tools use BTF to adapt their programs to the running kernel. Some vendor kernels, such as those for single-board computers, are built without it.
+    ru: Cilium и другие инструменты eBPF используют BTF, чтобы приспособить свои программы к работающему ядру. Некоторые ядра производителей, например для одноплатных компьютеров, собраны без него.
+  - en: The kernel has no BTF type information, and an eBPF program needs it
+    ru: В ядре нет информации о типах BTF, а она нужна программе eBPF
+  - en: Check on the node whether the kernel provides BTF.
+    ru: Проверьте на узле, предоставляет ли ядро BTF.
+  - en: If the file is missing, install a kernel built with CONFIG_DEBUG_INFO_BTF=y.
+    ru: Если файла нет, установите ядро, собранное с CONFIG_DEBUG_INFO_BTF=y.
+  - en: runc can grant only the capabilities that it has. Talos withholds SYS_MODULE, which the Cilium chart requests by default, and a node that is itself a container can lack others.
+    ru: runc может выдать только те capabilities, которые есть у него самого. Talos не дает SYS_MODULE, которую чарт Cilium запрашивает по умолчанию, а у узла, который сам является контейнером, может не быть и других.
+  - en: The container requests a capability that the runtime is not allowed to grant
+    ru: Контейнер запрашивает capability, которую среда выполнения не может выдать
+  - en: List what the containers of the pod request.
+    ru: Посмотрите, что запрашивают контейнеры пода.
+  - en: Remove the unavailable capability. For Cilium on Talos, set securityContext.capabilities.ciliumAgent and cleanCiliumState to lists without SYS_MODULE.
+    ru: Уберите недоступную capability. Для Cilium на Talos задайте в securityContext.capabilities.ciliumAgent и cleanCiliumState списки без SYS_MODULE.
+  - en: The pods are recreated. Without SYS_MODULE, they cannot load kernel modules.
+    ru: Поды пересоздаются. Без SYS_MODULE они не могут загружать модули ядра.
+  - en: The Cilium chart does not include the Gateway API CRDs. cilium-operator looks for them at startup, and does not handle Gateways if a required CRD or version is missing.
+    ru: Чарт Cilium не содержит CRD Gateway API. cilium-operator ищет их при запуске и не обрабатывает Gateway, если нужного CRD или его версии нет.
+  - en: Gateway API is enabled in Cilium, but the CRDs that it requires are not installed
+    ru: В Cilium включен Gateway API, но нужные ему CRD не установлены
+  - en: Compare the installed CRDs with those that the error names.
+    ru: Сравните установленные CRD с указанными в ошибке.
+  - en: Apply the Gateway API release that the documentation of your Cilium version names, then restart the operator.
+    ru: Примените выпуск Gateway API, указанный в документации вашей версии Cilium, затем перезапустите оператор.
+  - en: Other Gateway controllers share these CRDs. Do not delete a CRD, because that deletes its objects.
+    ru: 'Эти CRD используют и другие контроллеры Gateway. Не удаляйте CRD: вместе с ним удаляются его объекты.'
+  - en: Older releases accepted strict, partial and disabled. The chart rejects these values before it changes anything in the cluster.
+    ru: Старые выпуски принимали strict, partial и disabled. Чарт отклоняет эти значения до того, как что-либо изменит в кластере.
+  - en: The Cilium chart accepts only true or false for kubeProxyReplacement
+    ru: Чарт Cilium принимает для kubeProxyReplacement только true или false
+  - en: Show the Helm values of the installed release, and check the values that you pass.
+    ru: Выведите значения Helm установленного релиза и проверьте значения, которые передаете.
+  - en: Replace strict with true, and disabled with false. For partial, follow the upgrade notes of your version.
+    ru: Замените strict на true, а disabled на false. Для partial следуйте примечаниям по обновлению вашей версии.
+  - en: With false, Services stop working unless kube-proxy runs.
+    ru: При false сервисы перестают работать, если не запущен kube-proxy.
+  - en: The chart refuses to render while a removed value is set. helm upgrade --reuse-values carries such values over from the previous release.
+    ru: Чарт не рендерится, пока задано удаленное значение. helm upgrade --reuse-values переносит такие значения из предыдущего релиза.
+  - en: The Helm value {object} was removed from the Cilium chart
+    ru: Значение Helm {object} удалено из чарта Cilium
+  - en: Replace the value as the upgrade notes describe; for example, tunnel became routingMode and tunnelProtocol. Then upgrade with a values file, without --reuse-values.
+    ru: Замените значение, как описано в примечаниях по обновлению; например, вместо tunnel теперь routingMode и tunnelProtocol. Затем обновите релиз с файлом значений, без --reuse-values.
+  - en: Values that the file omits return to their defaults. A different routing mode interrupts pod traffic.
+    ru: Значения, которых нет в файле, сбрасываются к умолчаниям. Смена режима маршрутизации прерывает трафик подов.
+  - en: The agent limits how many endpoints it creates at a time. After a burst of new pods, the error clears by itself. If it persists, the agent lacks CPU or cannot load its datapath.
+    ru: Агент ограничивает число одновременно создаваемых эндпоинтов. После всплеска новых подов ошибка проходит сама. Если она остается, агенту не хватает CPU или он не может загрузить datapath.
+  - en: The Cilium agent rejects new pods because it cannot create endpoints fast enough
+    ru: Агент Cilium отклоняет новые поды, потому что не успевает создавать эндпоинты
+  - en: Look for an earlier error in the log of the agent on that node.
+    ru: Поищите более раннюю ошибку в логе агента на этом узле.
+  - en: If there is none, start fewer pods at a time, give the agent more CPU, or raise the endpoint-create limit in api-rate-limit.
+    ru: Если ее нет, запускайте меньше подов одновременно, дайте агенту больше CPU или поднимите лимит endpoint-create в api-rate-limit.
+  - en: The Cilium agents restart, which briefly interrupts connections that pass through their proxies.
+    ru: Агенты Cilium перезапускаются, и соединения через их прокси ненадолго прерываются.
+  - en: The map has an entry for each allowed identity and port, 16,384 at most by default. Broad selectors in a cluster with many identities fill it, and traffic whose entry does not fit can be dropped.
+    ru: В карте есть запись для каждой разрешенной идентичности и порта, по умолчанию не более 16 384. Широкие селекторы в кластере с множеством идентичностей заполняют ее, и трафик, запись для которого не поместилась, может отбрасываться.
+  - en: The Cilium BPF policy map of a pod is full
+    ru: BPF-карта политик Cilium для пода заполнена
+  - en: Count the identities.
+    ru: Подсчитайте идентичности.
+  - en: Narrow the policies that select the pod, or increase the Helm value bpf.policyMapMax and restart the agents.
+    ru: Сузьте политики, выбирающие под, или увеличьте значение Helm bpf.policyMapMax и перезапустите агенты.
+  - en: A narrower policy can block traffic. Larger maps use more memory, and resizing them can interrupt connections.
+    ru: Более узкая политика может заблокировать трафик. Большие карты занимают больше памяти, а изменение их размера может прервать соединения.
+  - en: Each distinct set of pod labels takes one of about 65,000 identities. Labels that are unique to each pod or job use them up, and pods that need a new identity cannot start.
+    ru: Каждый уникальный набор меток пода занимает одну из примерно 65 000 идентичностей. Метки, уникальные для каждого пода или задания, исчерпывают их, и поды, которым нужна новая идентичность, не запускаются.
+  - en: Cilium has run out of security identities
+    ru: У Cilium закончились идентичности безопасности
+  - en: Find the namespaces with the most identities, and check that cilium-operator, which deletes unused ones, is running.
+    ru: Найдите пространства имен с наибольшим числом идентичностей и проверьте, что работает cilium-operator, который удаляет неиспользуемые.
+  - en: Exclude the unique labels with the labels option of Cilium.
+    ru: Исключите уникальные метки с помощью параметра Cilium labels.
+  - en: Pods get new identities when the agents restart. Policies that select an excluded label stop matching.
+    ru: После перезапуска агентов поды получают новые идентичности. Политики, выбирающие исключенную метку, перестают срабатывать.
+  - en: whether the kernel is too old, hardened or shared with a container host
+    ru: не слишком ли старое ядро, не усилена ли его защита и не делит ли его узел с хостом контейнеров

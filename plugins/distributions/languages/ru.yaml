@@ -1822,3 +1822,203 @@ texts:
     ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'The service restarts; containers keep running.'
     ru: 'Служба перезапускается; контейнеры продолжают работать.'
+  - en: A reset makes this node the only etcd member, while the server option tells it to join another node. k3s and RKE2 also read config.yaml and its drop-in files when you run them by hand.
+    ru: Сброс делает этот узел единственным участником etcd, а параметр server велит ему присоединиться к другому узлу. k3s и RKE2 читают config.yaml и дополнительные файлы и при ручном запуске.
+  - en: The cluster reset is refused because the server option is set
+    ru: Сброс кластера отклонен, потому что задан параметр server
+  - en: Find where the server option is set.
+    ru: Найдите, где задан параметр server.
+  - en: Back up the datastore and the token while the service is stopped.
+    ru: Сохраните копию хранилища данных и токена, пока служба остановлена.
+  - en: Comment out the option on this node and repeat the reset.
+    ru: Закомментируйте параметр на этом узле и повторите сброс.
+  - en: A reset removes all other etcd members and loses the data that only they have. A restore also discards every change made after the snapshot.
+    ru: Сброс удаляет всех остальных участников etcd, и данные, которые есть только у них, теряются. При восстановлении также теряются все изменения после снимка.
+  - en: The two options work only together. If the path stays in the configuration after a restore, the server exits on every start.
+    ru: Эти два параметра работают только вместе. Если после восстановления путь остается в конфигурации, сервер завершается при каждом запуске.
+  - en: cluster-reset-restore-path is set without cluster-reset
+    ru: Параметр cluster-reset-restore-path задан без cluster-reset
+  - en: Find where the restore path is set.
+    ru: Найдите, где задан путь восстановления.
+  - en: If the restore is finished, remove the option and start the service.
+    ru: Если восстановление завершено, удалите параметр и запустите службу.
+  - en: The service starts with the changed configuration.
+    ru: Служба запустится с измененной конфигурацией.
+  - en: If you still need to restore, pass both flags on the command line once.
+    ru: Если восстановление еще нужно, один раз передайте оба флага в командной строке.
+  - en: A restore discards every change made after the snapshot, and the other servers must rejoin.
+    ru: При восстановлении теряются все изменения после снимка, а остальные серверы нужно присоединить заново.
+  - en: A local restore needs the path of the snapshot file on this node. A name alone works only for a snapshot in S3.
+    ru: Для локального восстановления нужен путь к файлу снимка на этом узле. Одного имени достаточно только для снимка в S3.
+  - en: The restore path {object} is not a snapshot file
+    ru: Путь восстановления {object} не указывает на файл снимка
+  - en: List the local snapshots.
+    ru: Выведите список локальных снимков.
+  - en: Repeat the restore with the absolute path of the file.
+    ru: Повторите восстановление, указав абсолютный путь к файлу.
+  - en: The cluster CA keys in a snapshot are encrypted with the server token. A new token cannot decrypt them.
+    ru: Ключи CA кластера в снимке зашифрованы токеном сервера. Новым токеном их не расшифровать.
+  - en: The restore needs the original server token, and this node does not have it
+    ru: Для восстановления нужен исходный токен сервера, а на этом узле его нет
+  - en: Find the token file on a server of the original cluster or in its backup.
+    ru: Найдите файл токена на сервере исходного кластера или в его резервной копии.
+  - en: Repeat the restore with --token set to the token that was in use when the snapshot was taken.
+    ru: Повторите восстановление, указав в --token токен, который действовал при создании снимка.
+  - en: The API server is down during a restore, so the Secret is not available. While etcd-s3 is on, the snapshot is looked up in S3 even if you give a local path.
+    ru: Во время восстановления API-сервер не работает, поэтому Secret недоступен. Пока включен etcd-s3, снимок ищется в S3, даже если указан локальный путь.
+  - en: A restore cannot read its S3 settings from a Secret
+    ru: При восстановлении нельзя прочитать настройки S3 из Secret
+  - en: Check whether this node has a local copy of the snapshot.
+    ru: Проверьте, есть ли на этом узле локальная копия снимка.
+  - en: For a local file, repeat the restore with --etcd-s3=false. For S3, pass the endpoint, bucket and credentials as --etcd-s3-* flags.
+    ru: Для локального файла повторите восстановление с --etcd-s3=false. Для S3 передайте адрес, бакет и учетные данные во флагах --etcd-s3-*.
+  - en: k3s and RKE2 check the bucket before they use it. The key is wrong, belongs to another endpoint, or may not list the bucket. The cluster keeps running, but no snapshots reach S3.
+    ru: k3s и RKE2 проверяют бакет перед использованием. Ключ неверен, относится к другому адресу или не дает права просматривать бакет. Кластер продолжает работать, но снимки не попадают в S3.
+  - en: S3 denies access to the etcd snapshot bucket {object}
+    ru: S3 запрещает доступ к бакету снимков etcd {object}
+  - en: Check the S3 settings, here or in the Secret that etcd-s3-config-secret names.
+    ru: Проверьте настройки S3 здесь или в Secret, указанном в etcd-s3-config-secret.
+  - en: Test the bucket with the same key.
+    ru: Проверьте бакет с тем же ключом.
+  - en: Correct the key, or allow it to list the bucket and to read, write and delete its objects.
+    ru: Исправьте ключ или разрешите ему просматривать бакет, а также читать, записывать и удалять объекты.
+  - en: Snapshots contain the Secrets of the cluster, so limit who has this key. A change in config.yaml needs a service restart.
+    ru: Снимки содержат Secret кластера, поэтому ограничьте доступ к ключу. После изменения config.yaml нужен перезапуск службы.
+  - en: The etcd-snapshot command and the etcd member list exist only with embedded etcd. A first server that starts without cluster-init uses SQLite.
+    ru: Команда etcd-snapshot и список участников etcd доступны только со встроенным etcd. Первый сервер, запущенный без cluster-init, использует SQLite.
+  - en: This k3s server uses SQLite or an external database, not embedded etcd
+    ru: Этот сервер k3s использует SQLite или внешнюю базу данных, а не встроенный etcd
+  - en: 'On the first server, check the datastore: state.db means SQLite.'
+    ru: 'Проверьте хранилище данных на первом сервере: state.db означает SQLite.'
+  - en: To back up SQLite, copy the db directory and the token. Back up an external database with its own tools.
+    ru: Для резервной копии SQLite скопируйте каталог db и токен. Внешнюю базу данных копируйте ее собственными средствами.
+  - en: The API is down during the copy; pods keep running.
+    ru: Во время копирования API недоступен; поды продолжают работать.
+  - en: 'To move from SQLite to etcd, set cluster-init: true and restart k3s.'
+    ru: 'Чтобы перейти с SQLite на etcd, задайте cluster-init: true и перезапустите k3s.'
+  - en: There is no migration back to SQLite, and etcd needs a faster disk.
+    ru: Обратной миграции на SQLite нет, а для etcd нужен более быстрый диск.
+  - en: A node needs a token to join a cluster. The service does not see variables from your shell, and sudo drops them by default.
+    ru: Для присоединения к кластеру узлу нужен токен. Служба не видит переменные вашей оболочки, а sudo по умолчанию их сбрасывает.
+  - en: The node has no join token in its k3s or RKE2 configuration
+    ru: В конфигурации k3s или RKE2 на узле нет токена присоединения
+  - en: List the files that set a token.
+    ru: Выведите файлы, в которых задан токен.
+  - en: Set token in /etc/rancher/DISTRIBUTION/config.yaml to the value in /var/lib/rancher/DISTRIBUTION/server/token on a server, and start the service.
+    ru: Задайте в /etc/rancher/DISTRIBUTION/config.yaml параметр token со значением из /var/lib/rancher/DISTRIBUTION/server/token на сервере и запустите службу.
+  - en: The server token grants full access to the cluster. Make the file readable only by root.
+    ru: Токен сервера дает полный доступ к кластеру. Разрешите чтение файла только пользователю root.
+  - en: An agent, or a server with disable-etcd, cannot run alone and needs the address of an existing server.
+    ru: Агент или сервер с disable-etcd не может работать сам по себе, и ему нужен адрес существующего сервера.
+  - en: The node has no server address in its k3s or RKE2 configuration
+    ru: В конфигурации k3s или RKE2 на узле нет адреса сервера
+  - en: Check that the configuration file exists and sets server.
+    ru: Проверьте, что файл конфигурации существует и в нем задан server.
+  - en: Set server in config.yaml to https://SERVER:6443 for k3s or https://SERVER:9345 for RKE2, and start the service.
+    ru: 'Задайте в config.yaml параметр server: https://SERVER:6443 для k3s или https://SERVER:9345 для RKE2 — и запустите службу.'
+  - en: The node joins that cluster and can receive pods.
+    ru: Узел присоединится к этому кластеру и сможет получать поды.
+  - en: Separate etcd and control plane roles exist only with embedded etcd. With datastore-endpoint, every server runs the API server.
+    ru: Отдельные роли etcd и control plane возможны только со встроенным etcd. С datastore-endpoint API-сервер работает на каждом сервере.
+  - en: '{object} cannot be combined with an external datastore'
+    ru: '{object} нельзя использовать вместе с внешним хранилищем данных'
+  - en: Find where the role is set.
+    ru: Найдите, где задана роль.
+  - en: Remove that option and start the service.
+    ru: Удалите этот параметр и запустите службу.
+  - en: The kubelet and containerd manage mounts, cgroups and network devices, which requires root.
+    ru: kubelet и containerd управляют точками монтирования, cgroup и сетевыми устройствами, а для этого нужны права root.
+  - en: k3s or RKE2 was started without root privileges
+    ru: k3s или RKE2 запущен без прав root
+  - en: Check which user you are.
+    ru: Проверьте, от какого пользователя вы работаете.
+  - en: Start the service, or run the command with sudo.
+    ru: Запустите службу или выполните команду через sudo.
+  - en: Do not run the command by hand while the service runs; both use the same ports and data.
+    ru: 'Не запускайте команду вручную, пока работает служба: у них общие порты и данные.'
+  - en: The script installs k3s as a Linux service. This is not possible on macOS, in most containers, or in WSL without systemd.
+    ru: Скрипт устанавливает k3s как службу Linux. Это невозможно в macOS, в большинстве контейнеров и в WSL без systemd.
+  - en: The k3s install script finds neither systemd nor OpenRC
+    ru: Скрипт установки k3s не находит ни systemd, ни OpenRC
+  - en: Check the operating system and its init process.
+    ru: Проверьте операционную систему и ее процесс init.
+  - en: Use a Linux host or virtual machine with systemd or OpenRC. To run k3s in Docker, use k3d.
+    ru: Используйте хост или виртуальную машину Linux с systemd или OpenRC. Для запуска k3s в Docker используйте k3d.
+  - en: k3s and RKE2 name an AddOn object after each file in the manifests directory. Underscores and uppercase letters are not allowed in that name.
+    ru: k3s и RKE2 называют объект AddOn по имени каждого файла в каталоге manifests. Подчеркивания и заглавные буквы в этом имени недопустимы.
+  - en: The manifest {object} is not applied because its file name is not a valid object name
+    ru: Манифест {object} не применяется, потому что имя его файла недопустимо как имя объекта
+  - en: List the manifests.
+    ru: Выведите список манифестов.
+  - en: Rename the file, using only lowercase letters, digits and hyphens before the extension.
+    ru: Переименуйте файл, оставив до расширения только строчные буквы, цифры и дефисы.
+  - en: The manifest is applied to the cluster right away.
+    ru: Манифест сразу применится к кластеру.
+  - en: Servers join through the server option only with embedded etcd. SQLite supports a single server. With an external database, every server needs the same datastore-endpoint.
+    ru: Серверы присоединяются через параметр server только при встроенном etcd. SQLite поддерживает один сервер. С внешней базой данных каждому серверу нужен одинаковый datastore-endpoint.
+  - en: A second k3s server cannot join because the first one does not run embedded etcd
+    ru: Второй сервер k3s не может присоединиться, потому что на первом не работает встроенный etcd
+  - en: If you meant to add a worker, install this node as an agent. With an external database, set datastore-endpoint on this node.
+    ru: Если вы хотели добавить рабочий узел, установите его как агент. При внешней базе данных задайте на этом узле datastore-endpoint.
+  - en: RKE2 accepts one bundled network plugin or none. Multus must come first in the list, followed by one primary plugin.
+    ru: RKE2 принимает один встроенный сетевой плагин или none. Multus должен стоять в списке первым, а за ним — один основной плагин.
+  - en: The cni option of RKE2 has an invalid value
+    ru: Параметр cni в RKE2 имеет недопустимое значение
+  - en: Check the value.
+    ru: Проверьте значение.
+  - en: Set a valid value, such as canal or [multus, canal], on every server and start the service.
+    ru: Задайте на каждом сервере допустимое значение, например canal или [multus, canal], и запустите службу.
+  - en: In an existing cluster, keep the current primary plugin; changing it breaks pod networking.
+    ru: 'В существующем кластере оставьте текущий основной плагин: его замена нарушит работу сети подов.'
+  - en: A new cluster waits until you bootstrap one control plane node. The other control plane nodes print the same message until they join, which is normal for a short time.
+    ru: Новый кластер ждет, пока вы выполните bootstrap на одном узле control plane. Остальные узлы control plane выводят то же сообщение до присоединения; недолгое время это нормально.
+  - en: 'Talos waits for etcd: the cluster is not bootstrapped, or the node has not joined it yet'
+    ru: 'Talos ждет etcd: bootstrap кластера не выполнен или узел еще не присоединился'
+  - en: Check etcd on every control plane node.
+    ru: Проверьте etcd на каждом узле control plane.
+  - en: If etcd runs on another node, check that the nodes discover each other and that TCP port 2380 is open between them.
+    ru: Если etcd работает на другом узле, проверьте, что узлы видят друг друга и между ними открыт TCP-порт 2380.
+  - en: Only if the cluster is new, bootstrap exactly one control plane node.
+    ru: Только если кластер новый, выполните bootstrap ровно на одном узле control plane.
+  - en: If the cluster already exists, this creates a second, empty etcd cluster.
+    ru: Если кластер уже существует, будет создан второй, пустой кластер etcd.
+  - en: A cluster is bootstrapped only once. This node was already bootstrapped, has joined a cluster, or has data from an earlier installation.
+    ru: Bootstrap кластера выполняется один раз. На этом узле он уже выполнен, либо узел присоединился к кластеру, либо на нем остались данные прежней установки.
+  - en: Talos refuses to bootstrap because the node already has etcd data
+    ru: Talos отклоняет bootstrap, потому что на узле уже есть данные etcd
+  - en: If etcd is healthy, no bootstrap is needed. Otherwise, read its log.
+    ru: Если etcd исправен, bootstrap не нужен. Иначе прочитайте его лог.
+  - en: Each run of talosctl gen config without --with-secrets creates a new CA. Also, talosctl reads ~/.talos/config by default, not the talosconfig in the current directory.
+    ru: Каждый запуск talosctl gen config без --with-secrets создает новый CA. Кроме того, по умолчанию talosctl читает ~/.talos/config, а не talosconfig в текущем каталоге.
+  - en: The talosconfig and the Talos node have different certificate authorities
+    ru: У talosconfig и узла Talos разные удостоверяющие центры
+  - en: Check which context and endpoints talosctl uses.
+    ru: Проверьте, какой контекст и какие эндпоинты использует talosctl.
+  - en: Use the talosconfig that was generated together with the configuration of the node.
+    ru: Используйте talosconfig, созданный вместе с конфигурацией узла.
+  - en: If it is lost, generate a new one from the original secrets.
+    ru: Если он утерян, создайте новый из исходных секретов.
+  - en: The file grants administrator access to the nodes.
+    ru: Этот файл дает права администратора на узлах.
+  - en: A newly generated talosconfig lists no endpoints. The --nodes flag selects the target of a request, not the address that talosctl connects to.
+    ru: В только что созданном talosconfig нет эндпоинтов. Флаг --nodes задает цель запроса, а не адрес, к которому подключается talosctl.
+  - en: talosctl has no endpoints to connect to
+    ru: У talosctl нет эндпоинтов для подключения
+  - en: Set the control plane nodes as the endpoints. Do not use the virtual IP.
+    ru: Укажите в качестве эндпоинтов узлы control plane. Не используйте виртуальный IP.
+  - en: This replaces the endpoints of the current context.
+    ru: Эндпоинты текущего контекста будут заменены.
+  - en: Only control plane nodes forward Talos API requests to other nodes.
+    ru: Запросы Talos API другим узлам пересылают только узлы control plane.
+  - en: The talosctl endpoint is a worker node, which does not forward requests
+    ru: Эндпоинт talosctl указывает на рабочий узел, а он не пересылает запросы
+  - en: 'The datastore exists but has no bootstrap data, usually because the first start was interrupted'
+    ru: 'Хранилище существует, но в нем нет начальных данных: обычно первый запуск был прерван'
+  - en: 'The server creates its datastore before it stores the cluster keys there, and refuses to initialize a datastore that already exists.'
+    ru: 'Сервер создает хранилище раньше, чем записывает в него ключи кластера, и отказывается инициализировать уже существующее хранилище.'
+  - en: 'Check the size and age of the datastore, and whether there are snapshots.'
+    ru: 'Проверьте размер и возраст хранилища и наличие снимков.'
+  - en: 'If this cluster has ever worked, restore a snapshot. If it never has, stop the service, move the db directory away, and start the service.'
+    ru: 'Если кластер когда-либо работал, восстановите снимок. Если нет, остановите службу, переместите каталог db и запустите службу.'
+  - en: 'Without its db directory, the server starts an empty cluster. Keep the directory until you are sure that it had no data.'
+    ru: 'Без каталога db сервер создаст пустой кластер. Храните каталог, пока не убедитесь, что в нем не было данных.'

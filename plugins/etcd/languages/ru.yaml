@@ -365,8 +365,6 @@ texts:
     ru: Участник etcd не отвечает на запрос etcdctl
   - en: ComponentStatus shows an etcd member as Unhealthy
     ru: В ComponentStatus участник etcd отмечен как Unhealthy
-  - en: Two of three control plane nodes are down
-    ru: Два из трёх узлов control plane не работают
   - en: etcd service is stopped
     ru: Служба etcd остановлена
   - en: 'etcd.service on {node} was stopped: {etcd.unit-active}, {etcd.unit-enabled}'
@@ -474,8 +472,6 @@ texts:
     ru: 'Ожидание I/O: {host.pressure-io}%, ожидание CPU: {host.pressure-cpu}%'
   - en: etcd request took a second or more
     ru: Запрос к etcd занял секунду или больше
-  - en: Hundreds of etcd requests took too long
-    ru: Сотни запросов к etcd выполнялись слишком долго
   - en: etcd fsync took longer than the election timeout
     ru: fsync в etcd длился дольше таймаута выборов лидера
   - en: k3s or RKE2 exited after losing its leader lease

@@ -8,10 +8,8 @@ texts:
     ru: 'Разделяемая библиотека отсутствует или устарела: {object}'
   - en: 'A command-line client may have rejected the flag'
     ru: 'Флаг мог отклонить клиент командной строки'
-  - en: 'The author describes a failure'
-    ru: 'Автор описывает сбой'
-  - en: 'The problem started after a reboot'
-    ru: 'Проблема появилась после перезагрузки'
+  - en: 'The journal shows a reboot'
+    ru: 'В журнале видна перезагрузка'
   - en: 'what the reboot changed: services, swap, the IP address or kernel settings'
     ru: 'что изменила перезагрузка: службы, swap, IP-адрес или параметры ядра'
   - en: 'The packet exceeds the path MTU'
@@ -411,12 +409,8 @@ texts:
       читают локальные данные.
   - en: After a full cluster shutdown, no server starts and the API stays unavailable.
     ru: После выключения всего кластера ни один сервер не запускается, API недоступен.
-  - en: >-
-      After all k3s or RKE2 servers were down, one keeps waiting for its datastore. Alternatively, a server exits at startup because another is
-      unreachable.
-    ru: >-
-      Сервер k3s или RKE2 завершается при запуске из-за недоступности другого сервера либо не может дождаться хранилища после выключения всех
-      серверов.
+  - en: 'A k3s or RKE2 server exits at startup because another is unreachable.'
+    ru: 'Сервер k3s или RKE2 завершается при запуске, потому что другой сервер недоступен.'
   - en: Check the log to see which server this node is waiting for.
     ru: Выясните по логу, от какого сервера этот узел ждёт ответа.
   - en: 'Start the first server on its own: temporarily remove the "server:" line from config.yaml.'
@@ -431,8 +425,6 @@ texts:
     ru: Сервер k3s или RKE2 ждёт готовности хранилища данных
   - en: Server exited because another server is unreachable
     ru: Сервер завершился из-за недоступности другого сервера
-  - en: All nodes were down at the same time
-    ru: Все узлы были выключены одновременно
   - en: Known bug in this Kubernetes distribution version
     ru: Известная ошибка в этой версии дистрибутива Kubernetes
   - en: >-
@@ -443,12 +435,8 @@ texts:
       регрессии, которых нет в соседних; их легко принять за ошибку конфигурации.
   - en: Depending on the bug, the service crashes or its bundled networking or datastore fails.
     ru: В зависимости от ошибки падает служба либо не работает встроенная сеть или хранилище.
-  - en: >-
-      Any of the following: the Kubernetes distribution's process panics; the problem does not occur in another release; an affected k3s release runs
-      with an old iptables version.
-    ru: >-
-      Любой из признаков: процесс дистрибутива падает с panic; в другой версии проблемы нет; проблемная версия k3s
-      используется со старым iptables.
+  - en: 'The Kubernetes distribution''s process panics, or an affected k3s release runs with an old iptables version.'
+    ru: 'Процесс дистрибутива Kubernetes завершается с panic, либо затронутый выпуск k3s работает со старой версией iptables.'
   - en: Look up the installed version in the release notes and issue tracker.
     ru: Поищите известные ошибки установленной версии в release notes и баг-трекере.
   - en: Install the next patch release of the same minor version.
@@ -465,8 +453,6 @@ texts:
     ru: Эта версия k3s несовместима со старыми версиями iptables
   - en: Old iptables version
     ru: Старая версия iptables
-  - en: The problem does not occur in another release of the distribution
-    ru: В другой версии дистрибутива проблемы нет
   - en: Duplicate machine-id, product UUID, MAC address, or hostname
     ru: Дублируется machine-id, product UUID, MAC-адрес или имя узла
   - en: '{node} has the same machine-id, product UUID, MAC address, or name as another node'
@@ -497,8 +483,8 @@ texts:
     ru: >-
       Измените MAC-адрес и UUID в гипервизоре. Если совпадает имя хоста, измените его через hostnamectl до присоединения
       узла.
-  - en: The text mentions cloned nodes or a node ID check
-    ru: В тексте упоминается клонирование узлов или проверка их ID
+  - en: 'Node IDs were compared'
+    ru: 'Сравнивались идентификаторы узлов'
   - en: Two nodes have the same identifier
     ru: У двух узлов одинаковый идентификатор
   - en: Node system UUID
@@ -669,10 +655,8 @@ texts:
       после неё — лишь следствия; причина видна в логе ядра за предыдущую загрузку.
   - en: The node freezes and may become NotReady. Leases expire, leader elections are lost, and pods restart.
     ru: Узел зависает и может перейти в NotReady. Истекают lease, теряется лидерство, поды перезапускаются.
-  - en: >-
-      The kernel log shows a lockup or RCU stall in the last 24 hours. Hung tasks and reported freezes are supporting
-      evidence.
-    ru: В логе ядра за сутки есть lockup или RCU stall. Косвенные признаки — hung task и зависания узла.
+  - en: 'The kernel log shows a lockup or RCU stall in the last 24 hours. Hung tasks are supporting evidence.'
+    ru: 'В логе ядра за последние 24 часа есть lockup или RCU stall. Зависшие задачи служат косвенным признаком.'
   - en: Check the kernel log from the previous boot.
     ru: Проверьте лог ядра за предыдущую загрузку.
   - en: Check for known issues with this kernel and boot a different one.
@@ -683,8 +667,6 @@ texts:
     ru: Если это ВМ, проверьте нагрузку на гипервизор.
   - en: Kernel reported a stall or lockup
     ru: Ядро сообщило о зависании
-  - en: The entire node freezes
-    ru: Узел полностью зависает
   - en: Kernel is too old for cgroup v2
     ru: Ядро слишком старое для cgroup v2
   - en: '{node} uses cgroup v2 on kernel {host.kernel}, which has no cgroup v2 device filter'
@@ -743,10 +725,6 @@ texts:
     ru: Загрузите предыдущее ядро или установите более новое и повторите проверку.
   - en: ip6tables MARK target is unavailable
     ru: В ip6tables недоступно действие MARK
-  - en: The problem does not occur with a different kernel
-    ru: С другим ядром проблемы нет
-  - en: The problem does not occur in an older version
-    ru: В более старой версии проблемы нет
   - en: kind cluster is broken after a Docker restart
     ru: Кластер kind не работает после перезапуска Docker
   - en: >-
@@ -757,11 +735,8 @@ texts:
       перезапуск только с версии 0.8, для кластеров из одного узла.
   - en: After Docker or the host restarts, the kind cluster's API is unreachable or its nodes are NotReady.
     ru: После перезапуска Docker или хоста API кластера kind недоступен или узлы в NotReady.
-  - en: >-
-      The nodes are containers created by kind. After a restart, errors began to appear: connection refused, no route,
-      or a certificate name mismatch.
-    ru: >-
-      Узлы — контейнеры kind. После перезапуска появились ошибки: connection refused, no route или несовпадение имени в сертификате.
+  - en: 'docker ps shows that the kind node containers were stopped or recently restarted, and there are errors: connection refused, no route, or a certificate name mismatch.'
+    ru: 'docker ps показывает, что контейнеры узлов kind остановлены или недавно перезапущены, и есть ошибки: отказ в соединении, нет маршрута или несовпадение имени в сертификате.'
   - en: Check whether the node IP addresses changed.
     ru: Проверьте, изменились ли IP-адреса узлов.
   - en: Start the node containers in their original IP address order.
@@ -772,8 +747,8 @@ texts:
     ru: Все данные кластера будут потеряны.
   - en: Nodes are containers created by the kind tool
     ru: Узлы — контейнеры kind
-  - en: The problem began after a restart
-    ru: Проблема появилась после перезапуска
+  - en: 'A kind node container was stopped or recently restarted'
+    ru: 'Контейнер узла kind остановлен или недавно перезапущен'
   - en: Kernel leaks memory cgroups (kmem accounting)
     ru: Утечка memory cgroup в ядре (учёт kmem)
   - en: '{node} has {host.cgroup-count} memory cgroups; the kernel limit is 65535'
@@ -1215,8 +1190,8 @@ texts:
       повреждают файлы или пропадают до переподключения.
   - en: The datastore slows down, then files are corrupted or the device disappears and the node goes down.
     ru: Хранилище замедляется, затем повреждаются файлы или пропадает устройство, и узел перестаёт работать.
-  - en: The kernel log shows MMC or USB storage errors, or replacing the card resolves the problem.
-    ru: В логе ядра есть ошибки MMC или USB-накопителя либо замена карты устраняет проблему.
+  - en: 'The kernel log shows MMC or USB storage errors.'
+    ru: 'В логе ядра есть ошибки MMC или USB-накопителя.'
   - en: Check the kernel log for MMC and USB errors.
     ru: Проверьте лог ядра на ошибки MMC и USB.
   - en: Back up the cluster data and move it to an SSD.
@@ -1225,8 +1200,6 @@ texts:
     ru: Сначала остановите службу k3s, иначе резервная копия может быть несогласованной.
   - en: SD card or USB drive returns errors
     ru: SD-карта или USB-накопитель возвращает ошибки
-  - en: Replacing the SD card fixed the problem
-    ru: Замена SD-карты устранила проблему
   - en: Mixed cgroup versions
     ru: Совместная работа cgroup v1 и v2
   - en: 'cgroup v1 is mounted alongside cgroup v2: controllers bound to v1 are unavailable to pods'
@@ -2583,14 +2556,12 @@ texts:
     ru: Во вставленном тексте упоминается RKE
   - en: systemd could not start a service
     ru: systemd не смог запустить службу
-  - en: The node is intermittently unavailable
-    ru: Узел периодически недоступен
   - en: Responses are slow or time out
     ru: Медленные ответы или таймауты
   - en: Pods were evicted
     ru: Поды были вытеснены
-  - en: The problem started after an update
-    ru: Проблема появилась после обновления
+  - en: 'Packages were upgraded'
+    ru: 'Пакеты были обновлены'
   - en: A cgroup operation failed
     ru: Сбой операции с cgroup
   - en: An Ansible task failed

@@ -14,7 +14,13 @@ probes:
     seconds: 8
     kilobytes: 1024
     keep: tail
-    recognize: '\skubelet(\.service)?\[\d+\]: |(?:^|[^-]\s)kubelet(\.service)?: |^[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+\s+\d+ \S+\.go:\d+\](?P<foreign>.*(?:"failed complete: |[Ll]eaderelection lost|retrieving resource lock))?|systemd(\[1\])?: (?:kubelet\.service|Unit kubelet\.service|Started (?:kubelet\.service|Kubernetes Kubelet))[: ]|^(?:Error: |")[Ff]ailed to parse kubelet flag|^\{[^\n]*"SYSLOG_IDENTIFIER":"kubelet"'
+    recognize:
+      - '\skubelet(\.service)?\[\d+\]: '
+      - '(?:^|[^-]\s)kubelet(\.service)?: '
+      - '^[IWEF]\d{4} \d\d:\d\d:\d\d\.\d+\s+\d+ \S+\.go:\d+\](?P<foreign>.*(?:"failed complete: |[Ll]eaderelection lost|retrieving resource lock))?'
+      - 'systemd(\[1\])?: (?:kubelet\.service|Unit kubelet\.service|Started (?:kubelet\.service|Kubernetes Kubelet))[: ]'
+      - '^(?:Error: |")[Ff]ailed to parse kubelet flag'
+      - '^\{[^\n]*"SYSLOG_IDENTIFIER":"kubelet"'
 
 commands:
   collapsed-journal:

@@ -261,8 +261,6 @@ texts:
     ru: Локальный порт API отклоняет соединения
   - en: kubelet.conf points to localhost
     ru: kubelet.conf указывает на localhost
-  - en: The node is a worker
-    ru: Это рабочий узел
   - en: kubelet binary cannot be executed (203/EXEC)
     ru: Бинарный файл kubelet не запускается (203/EXEC)
   - en: >-
@@ -915,8 +913,6 @@ texts:
     ru: В коде kubelet произошла ошибка panic
   - en: The kubelet is using a closed connection
     ru: kubelet использует закрытое соединение
-  - en: Only a kubelet restart helps, and only temporarily
-    ru: 'Помогает только перезапуск kubelet, но ненадолго'
   - en: Kubernetes is not installed on this host
     ru: На этом хосте не установлен Kubernetes
   - en: 'Kubernetes is not installed on {node}: this may be the wrong host'
@@ -1036,8 +1032,8 @@ texts:
     ru: kubeadm обнаружил уже существующие файлы
   - en: The joining node does not appear in the cluster
     ru: Присоединяемый узел не появляется в кластере
-  - en: The node was previously in a cluster
-    ru: Узел раньше входил в кластер
+  - en: 'kubeadm reset was run'
+    ru: 'Была выполнена команда kubeadm reset'
   - en: kubelet --node-labels contains a restricted label
     ru: В --node-labels kubelet указана запрещённая метка
   - en: 'The kubelet on {node} tries to set a label that only an administrator can set: {seen.label}'
@@ -1865,3 +1861,169 @@ texts:
     ru: 'Отменить изменение в {object.file}'
   - en: 'Undo the change to {object.file}, and keep its other settings.'
     ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
+  - en: Before it changes anything, kubeadm runs a pod with the pause image. The pod needs a schedulable node, the image and a working pod network, and a slow cluster can miss the deadline.
+    ru: Прежде чем что-либо менять, kubeadm запускает под с образом pause. Поду нужны доступный для планирования узел, образ и работающая сеть подов, а медленный кластер может не уложиться в срок.
+  - en: 'kubeadm refuses to upgrade: its health check Job did not complete in time'
+    ru: 'kubeadm отказывается от обновления: его проверочный Job не завершился вовремя'
+  - en: See whether the pod was scheduled, got its image and started.
+    ru: Проверьте, был ли под назначен на узел, получил ли образ и запустился ли.
+  - en: Fix what the events report and run kubeadm again. If the pod was only slow, add --ignore-preflight-errors=CreateJob.
+    ru: Устраните причину из событий и снова запустите kubeadm. Если под просто запускался медленно, добавьте --ignore-preflight-errors=CreateJob.
+  - en: The upgrade then proceeds without proof that the cluster can start pods.
+    ru: Тогда обновление пойдёт без подтверждения, что кластер способен запускать поды.
+  - en: Every Node with the control plane label must be Ready, including a leftover Node of a machine that was removed or renamed.
+    ru: Каждый Node с меткой control plane должен быть Ready, в том числе оставшийся от удалённой или переименованной машины.
+  - en: 'kubeadm refuses to upgrade while control plane nodes are NotReady: {object}'
+    ru: 'kubeadm отказывается от обновления, пока узлы control plane в состоянии NotReady: {object}'
+  - en: See why the nodes are NotReady.
+    ru: Выясните, почему узлы в состоянии NotReady.
+  - en: Repair the nodes. If a machine is gone for good, take an etcd snapshot, then remove its etcd member and its Node.
+    ru: Восстановите узлы. Если машины больше нет, сделайте снимок etcd, затем удалите её участника etcd и её Node.
+  - en: Removing the wrong etcd member can cause loss of quorum and data.
+    ru: Удаление не того участника etcd может привести к потере кворума и данных.
+  - en: kubeadm knows only the CoreDNS versions that were listed when it was built. The cluster runs a newer or custom version.
+    ru: kubeadm знает только версии CoreDNS, известные на момент его сборки. В кластере работает более новая или нестандартная версия.
+  - en: This kubeadm cannot migrate the Corefile from CoreDNS {object}
+    ru: Этот kubeadm не может перенести Corefile с CoreDNS {object}
+  - en: Compare the running CoreDNS image with the one that kubeadm installs.
+    ru: Сравните работающий образ CoreDNS с тем, который устанавливает kubeadm.
+  - en: Back up the CoreDNS Deployment and ConfigMap.
+    ru: Сохраните копию Deployment и ConfigMap CoreDNS.
+  - en: Run kubeadm again with --ignore-preflight-errors=CoreDNSUnsupportedPlugins,CoreDNSMigration.
+    ru: Снова запустите kubeadm с --ignore-preflight-errors=CoreDNSUnsupportedPlugins,CoreDNSMigration.
+  - en: kubeadm can replace the CoreDNS image and Corefile, which loses custom settings. Test DNS afterward.
+    ru: kubeadm может заменить образ CoreDNS и Corefile, и собственные настройки будут потеряны. После этого проверьте DNS.
+  - en: kubeadm rewrites the Corefile for the new CoreDNS version and stops at directives that it does not know. They can still be valid for CoreDNS.
+    ru: kubeadm переписывает Corefile для новой версии CoreDNS и останавливается на незнакомых директивах. Для CoreDNS они при этом могут быть корректными.
+  - en: The Corefile has plugins or options that kubeadm cannot migrate
+    ru: В Corefile есть плагины или параметры, которые kubeadm не может перенести
+  - en: Save the Corefile, and check that the new CoreDNS version supports its plugins.
+    ru: Сохраните Corefile и убедитесь, что новая версия CoreDNS поддерживает его плагины.
+  - en: If it does, run kubeadm again with --ignore-preflight-errors=CoreDNSUnsupportedPlugins.
+    ru: Если поддерживает, снова запустите kubeadm с --ignore-preflight-errors=CoreDNSUnsupportedPlugins.
+  - en: CoreDNS does not start with a directive that it no longer supports.
+    ru: CoreDNS не запустится с директивой, которую он больше не поддерживает.
+  - en: After the upgrade, these kubelets would be further behind the API server than kubeadm allows. Usually, they were skipped in earlier upgrades.
+    ru: После обновления эти kubelet отстали бы от API-сервера сильнее, чем допускает kubeadm. Обычно их пропустили при прошлых обновлениях.
+  - en: 'Some kubelets are too old for the target control plane version: {object}'
+    ru: 'Некоторые kubelet слишком стары для целевой версии control plane: {object}'
+  - en: Find the nodes with these versions.
+    ru: Найдите узлы с этими версиями.
+  - en: Drain those nodes and upgrade them to the current control plane version first.
+    ru: Сначала освободите эти узлы (drain) и обновите их до текущей версии control plane.
+  - en: Draining evicts the pods on the node. Do one node at a time.
+    ru: При освобождении узла его поды вытесняются. Обрабатывайте узлы по одному.
+  - en: kubeadm reads the address from an annotation on the mirror pod. The pod is absent on a worker, after a change of the node name, or when the kubelet cannot create mirror pods.
+    ru: kubeadm читает адрес из аннотации зеркального пода. Пода нет на рабочем узле, после смены имени узла или когда kubelet не может создавать зеркальные поды.
+  - en: kubeadm cannot get the API endpoint from a kube-apiserver pod for node {object}
+    ru: kubeadm не может получить адрес API из пода kube-apiserver узла {object}
+  - en: Check which nodes have a kube-apiserver pod.
+    ru: Проверьте, на каких узлах есть под kube-apiserver.
+  - en: On a worker, use kubeadm upgrade node instead of plan or apply. On a control plane node, check the annotation and the kubelet log.
+    ru: На рабочем узле используйте kubeadm upgrade node вместо plan или apply. На узле control plane проверьте аннотацию и лог kubelet.
+  - en: kubeadm join and kubeadm upgrade read the cluster configuration from it. kubeadm init stopped before it uploaded the ConfigMap, it was deleted, or kubeadm did not create this cluster.
+    ru: kubeadm join и kubeadm upgrade читают из него конфигурацию кластера. kubeadm init остановился до его загрузки, ConfigMap удалили, либо кластер создан не через kubeadm.
+  - en: The cluster has no kubeadm-config ConfigMap
+    ru: В кластере нет ConfigMap kubeadm-config
+  - en: Check which ConfigMaps exist. If kube-proxy and coredns are missing too, kubeadm init did not finish.
+    ru: Проверьте, какие ConfigMap существуют. Если нет также kube-proxy и coredns, kubeadm init не завершился.
+  - en: On a control plane node, upload the configuration that the cluster was created with.
+    ru: На узле control plane загрузите конфигурацию, с которой был создан кластер.
+  - en: Later joins and upgrades apply this file. Values that differ from the running cluster can break it.
+    ru: Последующие присоединения и обновления применят этот файл. Значения, не совпадающие с работающим кластером, могут его сломать.
+  - en: kubeadm init grants access to the group system:bootstrappers:kubeadm:default-node-token. The token is not in that group, or the Role or its binding is missing.
+    ru: kubeadm init даёт доступ группе system:bootstrappers:kubeadm:default-node-token. Токен не входит в эту группу, либо нет Role или её привязки.
+  - en: The join token is valid but is not allowed to read the kubeadm-config ConfigMap
+    ru: Токен присоединения действителен, но ему не разрешено читать ConfigMap kubeadm-config
+  - en: Check the groups of the token, the Role and its binding.
+    ru: Проверьте группы токена, Role и её привязку.
+  - en: If the group is missing, create a token with the default groups.
+    ru: Если группы нет, создайте токен с группами по умолчанию.
+  - en: Until the token expires, anyone who has it can join a node.
+    ru: Пока токен не истёк, любой его обладатель может присоединить узел.
+  - en: If the Role or binding is missing, upload the original configuration again; this recreates both.
+    ru: 'Если нет Role или привязки, заново загрузите исходную конфигурацию: обе будут созданы снова.'
+  - en: kubeadm splits the file at each --- line and needs both fields in every part. A part with only comments, such as a header before the first separator, also fails.
+    ru: kubeadm делит файл по строкам --- и требует оба поля в каждой части. Часть из одних комментариев, например заголовок перед первым разделителем, тоже вызывает ошибку.
+  - en: A YAML document in the kubeadm configuration has no kind or apiVersion
+    ru: В одном из YAML-документов конфигурации kubeadm нет kind или apiVersion
+  - en: Check that each part has both fields.
+    ru: Убедитесь, что в каждой части есть оба поля.
+  - en: Add the fields or remove the extra separator, then validate the file.
+    ru: Добавьте поля или уберите лишний разделитель, затем проверьте файл.
+  - en: kubeadm writes system files and controls the kubelet service. Skipping this check only moves the failure to a later step.
+    ru: kubeadm изменяет системные файлы и управляет службой kubelet. Пропуск этой проверки лишь переносит ошибку на более поздний шаг.
+  - en: kubeadm was started without root privileges
+    ru: kubeadm запущен без прав root
+  - en: Run the same command with sudo.
+    ru: Выполните ту же команду через sudo.
+  - en: kubeadm reads the file only to verify kernel options. It is often absent in LXC containers and with custom kernels, which does not mean that the kernel is unsuitable.
+    ru: kubeadm читает этот файл только для проверки параметров ядра. Его часто нет в контейнерах LXC и с нестандартными ядрами, и это не значит, что ядро не подходит.
+  - en: kubeadm cannot find the build configuration of the running kernel
+    ru: kubeadm не может найти конфигурацию сборки работающего ядра
+  - en: Look for the file.
+    ru: Поищите файл.
+  - en: Copy it to /boot from the host or the kernel package, or run kubeadm with --ignore-preflight-errors=SystemVerification.
+    ru: Скопируйте его в /boot с хоста или из пакета ядра либо запустите kubeadm с --ignore-preflight-errors=SystemVerification.
+  - en: The flag also skips the checks of the kernel version and cgroups.
+    ru: Флаг также отключает проверки версии ядра и cgroups.
+  - en: kubeadm checks the version of an external etcd but does not upgrade it.
+    ru: kubeadm проверяет версию внешнего etcd, но не обновляет его.
+  - en: The external etcd {object} is older than this kubeadm supports
+    ru: Внешний etcd {object} старше версии, которую поддерживает этот kubeadm
+  - en: Check the version of each member.
+    ru: Проверьте версию каждого участника.
+  - en: Take an etcd snapshot.
+    ru: Сделайте снимок etcd.
+  - en: Upgrade etcd to the version in the error, one minor version and one member at a time.
+    ru: 'Обновите etcd до версии из ошибки: по одной минорной версии и по одному участнику.'
+  - en: Each member restarts. A rollback can require the snapshot, which loses later changes.
+    ru: Каждый участник перезапускается. Для отката может понадобиться снимок, и более поздние изменения будут потеряны.
+  - en: kubeadm reuses the certificates that it finds. Usually, the whole pki directory was copied from another node, although only the CAs and the service account keys are shared.
+    ru: kubeadm использует найденные сертификаты повторно. Обычно с другого узла скопировали весь каталог pki, хотя общими должны быть только CA и ключи сервисных аккаунтов.
+  - en: The joining node already has a certificate {object} that was issued for other names
+    ru: На присоединяемом узле уже есть сертификат {object}, выпущенный для других имён
+  - en: List the certificates on the joining node.
+    ru: Выведите список сертификатов на присоединяемом узле.
+  - en: Back up the directory. Keep ca.*, sa.*, front-proxy-ca.* and etcd/ca.*, move the other files away, and join again. With external etcd, also keep apiserver-etcd-client.*.
+    ru: Сохраните копию каталога. Оставьте ca.*, sa.*, front-proxy-ca.* и etcd/ca.*, уберите остальные файлы и повторите присоединение. С внешним etcd оставьте также apiserver-etcd-client.*.
+  - en: Do this only on the joining node. A running control plane needs these files.
+    ru: Делайте это только на присоединяемом узле. Работающему control plane эти файлы нужны.
+  - en: The node needs the hash to verify the cluster CA. The flag is on the second line of the printed join command and is easily lost when copying.
+    ru: Хеш нужен узлу для проверки CA кластера. Флаг стоит во второй строке выведенной команды join и легко теряется при копировании.
+  - en: kubeadm join has a token but no --discovery-token-ca-cert-hash
+    ru: У kubeadm join есть токен, но нет --discovery-token-ca-cert-hash
+  - en: On a control plane node, print a complete join command, and run it on the new node.
+    ru: На узле control plane выведите полную команду join и выполните её на новом узле.
+  - en: The default directory is under /usr, which Flatcar and Fedora CoreOS mount read-only by design. On such systems, this is not a disk failure.
+    ru: Каталог по умолчанию находится в /usr, который Flatcar и Fedora CoreOS намеренно монтируют только для чтения. В таких системах это не сбой диска.
+  - en: The FlexVolume directory cannot be created because /usr is read-only
+    ru: Каталог FlexVolume нельзя создать, потому что /usr доступен только для чтения
+  - en: Check whether only /usr is read-only.
+    ru: Проверьте, только ли /usr доступен лишь для чтения.
+  - en: Set volumePluginDir for the kubelet and --flex-volume-plugin-dir for kube-controller-manager to a writable directory.
+    ru: Укажите доступный для записи каталог в volumePluginDir для kubelet и в --flex-volume-plugin-dir для kube-controller-manager.
+  - en: Both components restart. Existing FlexVolume drivers must move to the new directory.
+    ru: Оба компонента перезапустятся. Имеющиеся драйверы FlexVolume нужно перенести в новый каталог.
+  - en: With an external cloud provider, the cloud controller manager sets the node addresses. Until then, kube-proxy cannot learn its own address and can fall back to 127.0.0.1.
+    ru: С внешним облачным провайдером адреса узла задаёт cloud controller manager. До этого kube-proxy не может узнать свой адрес и может использовать 127.0.0.1.
+  - en: kube-proxy started before its Node had an IP address
+    ru: kube-proxy запустился раньше, чем у его Node появился IP-адрес
+  - en: Check the node addresses and the cloud controller manager.
+    ru: Проверьте адреса узлов и cloud controller manager.
+  - en: When the node has an address, restart its kube-proxy pod.
+    ru: Когда у узла появится адрес, перезапустите его под kube-proxy.
+  - en: Service rules on the node are not updated until the pod is back.
+    ru: Пока под не запустится, правила Service на узле не обновляются.
+  - en: The runtime works with this Kubernetes version; upgrade it before the release in the warning
+    ru: Среда выполнения работает с этой версией Kubernetes; обновите её до выхода на выпуск из предупреждения
+  - en: 'kubeadm-flags.env is empty or lacks the variable KUBELET_KUBEADM_ARGS'
+    ru: 'Файл kubeadm-flags.env пуст, или в нем нет переменной KUBELET_KUBEADM_ARGS'
+  - en: 'kubeadm rewrites the kubelet flags in this file during an upgrade, and expects the one line that it wrote there.'
+    ru: 'При обновлении kubeadm переписывает флаги kubelet в этом файле и ожидает найти ту единственную строку, которую сам записал.'
+  - en: 'Compare the file with that of another node.'
+    ru: 'Сравните файл с файлом на другом узле.'
+  - en: 'Back up the file, restore its line KUBELET_KUBEADM_ARGS="...", and run kubeadm again.'
+    ru: 'Сохраните копию файла, восстановите в нем строку KUBELET_KUBEADM_ARGS="..." и снова запустите kubeadm.'
+  - en: 'Do not copy flags that belong to one node, such as --node-ip.'
+    ru: 'Не копируйте флаги, относящиеся к одному узлу, например --node-ip.'

@@ -40,8 +40,6 @@ texts:
     ru: 'какой процесс занимает порт и слушает ли он только 127.0.0.1'
   - en: 'A netfilter tool lacks privileges'
     ru: 'Утилите netfilter не хватает прав'
-  - en: 'Large transfers fail'
-    ru: 'Большие передачи данных не проходят'
   - en: 'whether the pod MTU plus encapsulation fits the path between the nodes'
     ru: 'помещается ли MTU подов вместе с инкапсуляцией в путь между узлами'
   - en: 'The pasted text is about a LoadBalancer Service'
@@ -94,8 +92,6 @@ texts:
     ru: curl получает ответ от API-сервера
   - en: The workstation runs macOS
     ru: На рабочей станции macOS
-  - en: The pasted text mentions the Local Network permission
-    ru: Во вставленном тексте упоминается разрешение на доступ к локальной сети
   - en: Firewall blocks API server access to kubelet port 10250
     ru: Файрвол блокирует доступ API-сервера к порту kubelet 10250
   - en: 'A firewall rule on {node} blocks connections to kubelet port 10250'
@@ -1073,10 +1069,6 @@ texts:
     ru: /etc/hosts используют и другие процессы этого хоста.
   - en: The output includes /etc/hosts
     ru: В выводе есть /etc/hosts
-  - en: The hosts file has a stale entry
-    ru: В файле hosts есть устаревшая запись
-  - en: A hostname resolves differently on this host than on the others
-    ru: 'На этом хосте имя разрешается не в тот адрес, что на остальных'
   - en: Node behind NAT is registered with an unreachable IP address
     ru: Узел за NAT зарегистрирован с недоступным IP-адресом
   - en: >-
@@ -1089,12 +1081,8 @@ texts:
       The node joins, but its kubelet, etcd member and pods are unreachable from other nodes. kubectl logs and exec
       fail.
     ru: Узел присоединяется, но его kubelet, etcd и поды недоступны с других узлов. kubectl logs и exec не работают.
-  - en: >-
-      The node is behind NAT, and connections to its private IP address fail. Alternatively, etcd or the API server
-      cannot bind a public address because it is not on any interface.
-    ru: >-
-      Узел находится за NAT, и подключения к его частному IP-адресу не проходят. Другой признак: etcd или API-сервер не
-      может привязаться к публичному адресу, так как его нет на интерфейсах.
+  - en: 'One node is registered with a public IP address, and connections to the private address of another fail. Alternatively, etcd or the API server cannot bind a public address because it is not on any interface.'
+    ru: 'Один узел зарегистрирован с публичным IP-адресом, а соединения с частным адресом другого не проходят. Либо etcd или API-сервер не может занять публичный адрес, потому что его нет ни на одном интерфейсе.'
   - en: Compare the registered node IP with the interface addresses and the public IP.
     ru: Сравните зарегистрированный IP узла с адресами интерфейсов и публичным IP.
   - en: 'Put the nodes on one network (VPN, WireGuard, bridged NICs), and set each kubelet''s --node-ip to the node''s address on that network.'
@@ -1105,10 +1093,8 @@ texts:
     ru: Поды на несколько секунд потеряют сеть.
   - en: An advertise address was passed to kubeadm init
     ru: При запуске kubeadm init указан адрес API-сервера (advertise address)
-  - en: The pasted text mentions a public IP address
-    ru: Во вставленном тексте упоминается публичный IP-адрес
-  - en: The node is behind NAT
-    ru: Узел находится за NAT
+  - en: 'A node is registered with a public IP address'
+    ru: 'Узел зарегистрирован с публичным IP-адресом'
   - en: A kubelet is unreachable at its private IP address
     ru: kubelet недоступен по частному IP-адресу
   - en: A process tries to bind an external IP address that is not on the node
@@ -1807,8 +1793,6 @@ texts:
     ru: 'Ошибка подключения в curl, nc или wget'
   - en: Pod network routes disappear
     ru: Маршруты сети подов пропадают
-  - en: An IP address changed
-    ru: IP-адрес изменился
   - en: No route to host
     ru: Нет маршрута к хосту
   - en: The kubelet node IP is not on any interface
@@ -2797,3 +2781,143 @@ texts:
     ru: 'В таблице filter оно станет первым в своей цепочке, в остальных таблицах — последним.'
   - en: 'Delete the rule {object.name} {object.actual}'
     ru: 'Удалить правило {object.name} {object.actual}'
+  - en: kube-vip cannot add or announce an address without a prefix length. Version 0.9 renamed vip_cidr to vip_subnet, and some 0.8 releases have no default for vip_cidr.
+    ru: kube-vip не может добавить или анонсировать адрес без длины префикса. В версии 0.9 vip_cidr переименована в vip_subnet, а в некоторых выпусках 0.8 у vip_cidr нет значения по умолчанию.
+  - en: kube-vip has no prefix length for the virtual IP
+    ru: У kube-vip не задана длина префикса для виртуального IP
+  - en: Check the version and the variables in the static pod manifest, or in the DaemonSet if you use one.
+    ru: Проверьте версию и переменные в манифесте статического пода или в DaemonSet, если используете его.
+  - en: Set vip_subnet (vip_cidr before version 0.9) to 32 for IPv4, or 128 for IPv6.
+    ru: Задайте vip_subnet (vip_cidr до версии 0.9) равной 32 для IPv4 или 128 для IPv6.
+  - en: kube-vip restarts, and its virtual IPs are briefly unreachable.
+    ru: kube-vip перезапускается, и его виртуальные IP ненадолго становятся недоступны.
+  - en: With lb_enable, kube-vip needs the IPVS kernel modules and permission to configure them. The next log line has the error from the kernel.
+    ru: При lb_enable kube-vip нужны модули ядра IPVS и право их настраивать. Ошибка ядра указана в следующей строке лога.
+  - en: kube-vip cannot use IPVS for control plane load balancing
+    ru: kube-vip не может использовать IPVS для балансировки control plane
+  - en: Check whether the modules are loaded. If they are, check that the container has NET_ADMIN.
+    ru: Проверьте, загружены ли модули. Если да, проверьте, что у контейнера есть NET_ADMIN.
+  - en: Load the modules, and list them in /etc/modules-load.d so that they load at boot.
+    ru: Загрузите модули и перечислите их в /etc/modules-load.d, чтобы они загружались при старте системы.
+  - en: Loading a module does not interrupt workloads.
+    ru: Загрузка модуля не прерывает работу нагрузок.
+  - en: kube-vip checks for these modules before it writes egress rules. Without the rules, pod traffic does not leave from the address of the Service.
+    ru: kube-vip проверяет эти модули, прежде чем записать правила egress. Без правил трафик подов не уходит с адреса сервиса.
+  - en: The iptables kernel modules that kube-vip egress needs are not loaded
+    ru: Модули ядра iptables, нужные для egress в kube-vip, не загружены
+  - en: Check which of the modules are loaded.
+    ru: Проверьте, какие из модулей загружены.
+  - en: kube-vip uses an interface that reports no link state, which is normal for lo and tunnels
+    ru: kube-vip использует интерфейс, не сообщающий состояние линка, что нормально для lo и туннелей
+  - en: 'The Service stays pending if no IPAddressPool exists or all are used up. MetalLB also skips pools with autoAssign: false, another IP family, or a serviceAllocation that excludes the Service.'
+    ru: 'Сервис остается в состоянии pending, если IPAddressPool нет или все они исчерпаны. MetalLB также пропускает пулы с autoAssign: false, другим семейством IP или serviceAllocation, исключающим сервис.'
+  - en: MetalLB has no pool with a free address for the Service
+    ru: У MetalLB нет пула со свободным адресом для сервиса
+  - en: List the pools and the addresses that Services use.
+    ru: Выведите пулы и адреса, которые используют сервисы.
+  - en: Create or extend an IPAddressPool in the namespace of MetalLB, and announce it with an L2Advertisement or BGPAdvertisement. Since version 0.13, MetalLB ignores its ConfigMap.
+    ru: Создайте или расширьте IPAddressPool в пространстве имен MetalLB и анонсируйте его через L2Advertisement или BGPAdvertisement. Начиная с версии 0.13 MetalLB игнорирует свой ConfigMap.
+  - en: An address that another host or a DHCP server uses causes an address conflict.
+    ru: Адрес, который использует другой хост или DHCP-сервер, вызывает конфликт адресов.
+  - en: An address in spec.loadBalancerIP or the loadBalancerIPs annotation must belong to an IPAddressPool. With avoidBuggyIPs, a pool excludes addresses that end in .0 or .255.
+    ru: Адрес в spec.loadBalancerIP или аннотации loadBalancerIPs должен входить в IPAddressPool. При avoidBuggyIPs пул исключает адреса, оканчивающиеся на .0 или .255.
+  - en: The Service requests {object}, which no MetalLB pool provides
+    ru: Сервис запрашивает адрес {object}, который не предоставляет ни один пул MetalLB
+  - en: Add the address to a pool, or request one that is in a pool.
+    ru: Добавьте адрес в пул или запросите адрес из пула.
+  - en: The address-pool annotation must name an IPAddressPool in the namespace of MetalLB. MetalLB does not fall back to another pool.
+    ru: Аннотация address-pool должна указывать на IPAddressPool в пространстве имен MetalLB. MetalLB не переключается на другой пул.
+  - en: The Service requests the MetalLB pool {object}, which does not exist
+    ru: Сервис запрашивает пул MetalLB {object}, которого не существует
+  - en: Correct the address-pool annotation of the Service, or create the pool.
+    ru: Исправьте аннотацию address-pool сервиса или создайте пул.
+  - en: 'Services share an address only if they have the same allow-shared-ip annotation and different ports. They must also both use externalTrafficPolicy: Cluster, or select the same pods.'
+    ru: 'Сервисы делят адрес, только если у них одинаковая аннотация allow-shared-ip и разные порты. Кроме того, оба должны использовать externalTrafficPolicy: Cluster или выбирать одни и те же поды.'
+  - en: Another Service has the requested MetalLB address, and the two cannot share it
+    ru: Запрошенный адрес MetalLB занят другим сервисом, и разделить его они не могут
+  - en: Request another address, or make both Services meet the conditions for sharing.
+    ru: Запросите другой адрес или приведите оба сервиса к условиям совместного использования.
+  - en: If the address of a Service changes, its clients and DNS records must follow.
+    ru: Если адрес сервиса изменится, потребуется обновить его клиентов и записи DNS.
+  - en: MetalLB validates all pools together and rejects a configuration that lists an address twice. This often happens when a pool is applied again under a new name.
+    ru: MetalLB проверяет все пулы вместе и отклоняет конфигурацию, в которой адрес указан дважды. Часто так бывает, когда пул повторно применяют под новым именем.
+  - en: The MetalLB pool {object} overlaps an address range that is already defined
+    ru: Пул MetalLB {object} пересекается с уже заданным диапазоном адресов
+  - en: Edit the existing pool, or give the new one a separate range.
+    ru: Измените существующий пул или задайте новому отдельный диапазон.
+  - en: MetalLB reads pools, advertisements and peers only from the namespace in which it runs, and its webhook rejects them elsewhere.
+    ru: MetalLB читает пулы, анонсы и пиры только из пространства имен, в котором работает, а в остальных его вебхук их отклоняет.
+  - en: MetalLB accepts its resources only in the namespace {object}
+    ru: MetalLB принимает свои ресурсы только в пространстве имен {object}
+  - en: Set metadata.namespace to the namespace in the error, and apply the manifest again.
+    ru: Укажите в metadata.namespace пространство имен из ошибки и примените манифест снова.
+  - en: MetalLB starts to use the configuration immediately.
+    ru: MetalLB сразу начинает использовать эту конфигурацию.
+  - en: kubeadm puts this label on control plane nodes. That is harmless while another node can announce the Service; otherwise, the Service gets an address that nobody answers on.
+    ru: kubeadm ставит эту метку на узлы control plane. Это безвредно, пока сервис может анонсировать другой узел; иначе сервис получает адрес, на котором никто не отвечает.
+  - en: MetalLB does not announce from a node labeled exclude-from-external-load-balancers
+    ru: MetalLB не анонсирует адреса с узла с меткой exclude-from-external-load-balancers
+  - en: List the nodes without the label.
+    ru: Выведите узлы без этой метки.
+  - en: If none of them can announce the Service, remove the label, or run the speakers with --ignore-exclude-lb.
+    ru: Если ни один из них не может анонсировать сервис, удалите метку или запустите speaker с --ignore-exclude-lb.
+  - en: The node starts to receive load balancer traffic.
+    ru: Узел начинает получать трафик балансировщика.
+  - en: MetalLB elects the announcing node without regard to the interface list. If that node has none of the interfaces, the address is not announced.
+    ru: MetalLB выбирает анонсирующий узел без учета списка интерфейсов. Если на нем нет ни одного из них, адрес не анонсируется.
+  - en: '{object} has none of the interfaces that the MetalLB L2Advertisement lists'
+    ru: На узле {object} нет ни одного интерфейса из списка в L2Advertisement MetalLB
+  - en: Compare the list with the interfaces of that node.
+    ru: Сравните список с интерфейсами этого узла.
+  - en: Correct spec.interfaces, or add nodeSelectors that select only nodes with those interfaces.
+    ru: Исправьте spec.interfaces или добавьте nodeSelectors, выбирающие только узлы с этими интерфейсами.
+  - en: Addresses can move to another node, which interrupts their connections.
+    ru: Адреса могут перейти на другой узел, и их соединения прервутся.
+  - en: Speakers read the key at startup, so they disagree if the Secret was recreated and only some restarted. The peer can also be another MetalLB version or installation. Speakers that cannot talk to each other can announce the same address.
+    ru: Speaker читает ключ при запуске, поэтому ключи расходятся, если Secret пересоздан, а перезапущена только часть подов. Пиром может быть и другая версия или установка MetalLB. Поды speaker без связи друг с другом могут анонсировать один и тот же адрес.
+  - en: A MetalLB speaker and its peer use different memberlist keys
+    ru: MetalLB speaker и его пир используют разные ключи memberlist
+  - en: Check that the sender is a speaker of this installation, and compare the ages of the pods and the Secret.
+    ru: Убедитесь, что отправитель — speaker этой установки, и сравните возраст подов и Secret.
+  - en: Restart the speakers.
+    ru: Перезапустите поды speaker.
+  - en: Load balancer addresses are briefly unreachable.
+    ru: Адреса балансировщика ненадолго становятся недоступны.
+  - en: Speakers use TCP and UDP port 7946 to learn which nodes are alive. The other node is down, or a firewall blocks the port. With a blocked port, several nodes can announce the same address in layer 2 mode.
+    ru: Поды speaker узнают, какие узлы живы, через TCP- и UDP-порт 7946. Другой узел выключен, или порт блокирует межсетевой экран. При заблокированном порте в режиме layer 2 один адрес могут анонсировать несколько узлов.
+  - en: A MetalLB speaker cannot reach its peer at {object}
+    ru: MetalLB speaker не может связаться с пиром по адресу {object}
+  - en: Check that the other node is ready, and test the port from this node.
+    ru: Убедитесь, что другой узел готов, и проверьте порт с этого узла.
+  - en: Allow TCP and UDP port 7946 between all nodes.
+    ru: Разрешите TCP- и UDP-порт 7946 между всеми узлами.
+  - en: The port becomes reachable, so allow only the addresses of the nodes.
+    ru: Порт становится доступен, поэтому разрешите только адреса узлов.
+  - en: The speaker uses the host network. Docker Swarm and a second MetalLB installation listen on the same port.
+    ru: Speaker использует сеть хоста. Docker Swarm и вторая установка MetalLB слушают тот же порт.
+  - en: Another process uses port 7946, which the MetalLB speaker needs
+    ru: Порт 7946, нужный MetalLB speaker, занят другим процессом
+  - en: Find the process that holds the port.
+    ru: Найдите процесс, который занимает порт.
+  - en: Remove the duplicate installation, or set METALLB_ML_BIND_PORT to the same free port on all speakers.
+    ru: Удалите лишнюю установку или задайте в METALLB_ML_BIND_PORT один и тот же свободный порт для всех подов speaker.
+  - en: The speaker closes the session if the router reports an AS number other than peerASN, so no routes are announced to that router.
+    ru: Speaker закрывает сессию, если маршрутизатор сообщает номер AS, отличный от peerASN, и маршруты ему не анонсируются.
+  - en: The BGP router has AS number {actual}, but MetalLB expects {wanted}
+    ru: У BGP-маршрутизатора номер AS {actual}, а MetalLB ожидает {wanted}
+  - en: Compare peerAddress, peerASN and myASN with the configuration of the router.
+    ru: Сравните peerAddress, peerASN и myASN с конфигурацией маршрутизатора.
+  - en: Correct the BGPPeer.
+    ru: Исправьте BGPPeer.
+  - en: The router starts to send Service traffic to the nodes.
+    ru: Маршрутизатор начинает направлять трафик сервисов на узлы.
+  - en: 'A component uses the address ::1, but IPv6 is disabled on the loopback interface'
+    ru: 'Компонент использует адрес ::1, но IPv6 отключен на интерфейсе loopback'
+  - en: 'In a cluster that prefers IPv6, or if localhost resolves to ::1, local connections need that address.'
+    ru: 'В кластере с основным протоколом IPv6, а также если localhost разрешается в ::1, этот адрес нужен для локальных соединений.'
+  - en: 'Check the address and the settings that remove it.'
+    ru: 'Проверьте адрес и параметры, которые его убирают.'
+  - en: 'Enable IPv6 on the loopback interface, and remove the setting from the file that has it.'
+    ru: 'Включите IPv6 на интерфейсе loopback и удалите параметр из файла, в котором он задан.'
+  - en: 'Local programs can then connect over IPv6.'
+    ru: 'После этого локальные программы смогут соединяться по IPv6.'

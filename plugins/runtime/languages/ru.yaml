@@ -357,8 +357,6 @@ texts:
     ru: В containerd отключён cgroup-драйвер systemd
   - en: API server went down after kube-proxy was deployed
     ru: API-сервер стал недоступен после развёртывания kube-proxy
-  - en: API server stops responding after a few minutes
-    ru: API-сервер перестаёт отвечать через несколько минут
   - en: kubeadm init succeeded
     ru: kubeadm init завершился успешно
   - en: Shim cleanup after a container exit
@@ -708,8 +706,6 @@ texts:
     ru: runc отклоняет относительный путь монтирования
   - en: Containers lost terminal access
     ru: Контейнеры потеряли доступ к терминалу
-  - en: The pasted text mentions the runc version as a possible cause
-    ru: Во вставленном тексте версия runc упоминается как возможная причина
   - en: runc binary is missing
     ru: Отсутствует бинарный файл runc
   - en: The runtime on {node} cannot execute runc or its shim to start containers
@@ -1389,3 +1385,107 @@ texts:
     ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'containerd and the kubelet restart; containers keep running.'
     ru: 'containerd и kubelet перезапускаются; контейнеры продолжают работать.'
+  - en: containerd derives the shim from runtime_type. A partial runtimes section, such as one that only sets SystemdCgroup, can replace the default section and leave the type empty.
+    ru: containerd определяет shim по runtime_type. Неполная секция runtimes, например только с SystemdCgroup, может заменить секцию по умолчанию и оставить тип пустым.
+  - en: A runtime in the containerd configuration has no valid runtime_type
+    ru: У среды выполнения в конфигурации containerd нет корректного runtime_type
+  - en: Find the runtime whose type is empty or misspelled.
+    ru: Найдите среду выполнения с пустым или ошибочным типом.
+  - en: Back up the configuration, set runtime_type to io.containerd.runc.v2 or to the shim of that runtime, and restart containerd.
+    ru: Сохраните копию конфигурации, задайте в runtime_type значение io.containerd.runc.v2 или shim этой среды выполнения и перезапустите containerd.
+  - en: Containers keep running, but the node cannot start or stop pods during the restart. Do one node at a time.
+    ru: Контейнеры продолжают работать, но во время перезапуска узел не может запускать и останавливать поды. Обрабатывайте узлы по одному.
+  - en: containerd 2.0 removed both v1 shims. A configuration kept from 1.x still names one of them, and reinstalling runc does not help.
+    ru: В containerd 2.0 удалены оба shim версии v1. Конфигурация, оставшаяся от 1.x, по-прежнему указывает один из них, и переустановка runc не поможет.
+  - en: The runtime type {object} is still in use, but containerd 2 has no shim for it
+    ru: Тип среды выполнения {object} всё ещё используется, но в containerd 2 для него нет shim
+  - en: Check the containerd version and the runtime types.
+    ru: Проверьте версию containerd и типы сред выполнения.
+  - en: Drain the node, back up the configuration, set runtime_type to io.containerd.runc.v2, and restart containerd.
+    ru: Освободите узел (drain), сохраните копию конфигурации, задайте в runtime_type значение io.containerd.runc.v2 и перезапустите containerd.
+  - en: Draining evicts the pods on the node. Do one node at a time.
+    ru: При освобождении узла его поды вытесняются. Обрабатывайте узлы по одному.
+  - en: containerd only logs the error and then contacts the registry directly. The mirrors and TLS settings in the file have no effect.
+    ru: containerd лишь пишет ошибку в лог и обращается к реестру напрямую. Зеркала и настройки TLS из файла не действуют.
+  - en: containerd cannot parse a hosts.toml file and ignores its registry settings
+    ru: containerd не может разобрать файл hosts.toml и игнорирует его настройки реестра
+  - en: Review the registry hosts that containerd uses.
+    ru: Проверьте, какие хосты реестров использует containerd.
+  - en: Back up the file and correct it. Each mirror needs a [host."URL"] table.
+    ru: Сохраните копию файла и исправьте его. Для каждого зеркала нужна таблица [host."URL"].
+  - en: The change applies to the next image pull on this node, without a restart.
+    ru: Изменение действует со следующей загрузки образа на этом узле, без перезапуска.
+  - en: containerd loads the CA files of a registry before it connects. One unusable file fails every pull from that registry.
+    ru: containerd загружает файлы CA реестра до подключения. Из-за одного непригодного файла не удаётся ни одна загрузка из этого реестра.
+  - en: The registry CA file {object} is missing, unreadable or not PEM
+    ru: Файл CA реестра {object} отсутствует, недоступен для чтения или не в формате PEM
+  - en: Check that the file exists and holds a certificate.
+    ru: Убедитесь, что файл существует и содержит сертификат.
+  - en: Install the CA certificate in PEM format at that path, or correct ca in hosts.toml.
+    ru: Поместите сертификат CA в формате PEM по этому пути или исправьте ca в hosts.toml.
+  - en: containerd turns a tag into a digest only through hosts that have resolve. Without one, it reports "not found" and never contacts the registry.
+    ru: containerd преобразует тег в дайджест только через хосты с resolve. Если таких нет, он сообщает "not found", не обращаясь к реестру.
+  - en: No host in hosts.toml has the resolve capability for this registry
+    ru: Ни у одного хоста этого реестра в hosts.toml нет возможности resolve
+  - en: Add resolve to the capabilities of a host that you trust.
+    ru: Добавьте resolve в capabilities хоста, которому вы доверяете.
+  - en: That host decides which image a tag refers to.
+    ru: Этот хост будет определять, на какой образ указывает тег.
+  - en: The request reaches a website, a proxy page or the web interface of a registry. The final "not found" does not mean that the tag is missing.
+    ru: Запрос попадает на сайт, страницу прокси или веб-интерфейс реестра. Завершающее "not found" не означает, что тега нет.
+  - en: The registry address returns a web page instead of an image manifest
+    ru: По адресу реестра возвращается веб-страница вместо манифеста образа
+  - en: Request the API root of the registry and of each mirror. A registry does not respond with HTML.
+    ru: Запросите корень API реестра и каждого зеркала. Реестр не отвечает HTML-страницей.
+  - en: Correct the server or mirror URL, including its project path, or the image name.
+    ru: Исправьте URL сервера или зеркала, включая путь проекта, либо имя образа.
+  - en: A pull is canceled when it reads nothing for image_pull_progress_timeout. The registry, a mirror that is still filling its cache, a proxy or the network stalled.
+    ru: Загрузка отменяется, если за image_pull_progress_timeout ничего не прочитано. Завис реестр, зеркало, которое ещё заполняет кеш, прокси или сеть.
+  - en: containerd canceled the pull of {object} because no data arrived
+    ru: containerd отменил загрузку {object}, потому что данные не поступали
+  - en: Check the timeout, and look for errors in the log of the registry or mirror.
+    ru: Проверьте таймаут и поищите ошибки в логе реестра или зеркала.
+  - en: If the source is only slow to respond, raise image_pull_progress_timeout and restart containerd.
+    ru: Если источник просто медленно отвечает, увеличьте image_pull_progress_timeout и перезапустите containerd.
+  - en: containerd verifies each blob before it stores it. The registry, a mirror or a proxy sent other or truncated content, or the data was damaged on the node.
+    ru: containerd проверяет каждый блоб перед сохранением. Реестр, зеркало или прокси передали другие или обрезанные данные, либо данные повреждены на узле.
+  - en: Downloaded image data does not match the digest or size in the manifest
+    ru: Загруженные данные образа не совпадают с дайджестом или размером в манифесте
+  - en: Check this node for a full disk and for disk errors.
+    ru: Проверьте, не заполнен ли диск узла и нет ли дисковых ошибок.
+  - en: Pull the image on another node. If that fails too, bypass the mirror or proxy, or push the image again.
+    ru: Загрузите образ на другом узле. Если и там ошибка, обойдите зеркало или прокси либо заново отправьте образ в реестр.
+  - en: If the pull succeeds, the image is stored on the node.
+    ru: Если загрузка удастся, образ сохранится на узле.
+  - en: A runtime that is rootless or runs in an unprivileged container can assign only mapped user and group IDs. The layer uses another ID and cannot be unpacked.
+    ru: Среда выполнения без root или в непривилегированном контейнере может назначать только отображённые ID пользователей и групп. Слой использует другой ID и не распаковывается.
+  - en: A file in the image has an owner outside the ID range of the user namespace
+    ru: Владелец файла в образе находится вне диапазона ID пользовательского пространства имён
+  - en: Compare the IDs in the error with the mapped ranges.
+    ru: Сравните ID из ошибки с отображёнными диапазонами.
+  - en: Rebuild the image with owners below 65536, or widen the ranges in /etc/subuid and /etc/subgid on the host.
+    ru: Пересоберите образ с ID владельцев меньше 65536 или расширьте диапазоны в /etc/subuid и /etc/subgid на хосте.
+  - en: New ranges require a restart of the runtime and must not overlap those of other users.
+    ru: Новые диапазоны требуют перезапуска среды выполнения и не должны пересекаться с диапазонами других пользователей.
+  - en: ctr 2.0 and the CRI plugin of containerd 2.1 use the transfer service, which unpacks only for the pairs in unpack_config. Another snapshotter or --all-platforms can match none of them.
+    ru: ctr 2.0 и плагин CRI в containerd 2.1 используют службу transfer, которая распаковывает образы только для пар из unpack_config. Другой snapshotter или --all-platforms могут не совпасть ни с одной из них.
+  - en: The containerd transfer service cannot unpack for this platform and snapshotter
+    ru: Служба transfer в containerd не может распаковать образ для этой платформы и snapshotter
+  - en: Compare the snapshotter with the unpack configuration.
+    ru: Сравните snapshotter с настройками распаковки.
+  - en: With ctr, add --local. For pods, add the pair to unpack_config or set use_local_image_pull = true, and restart containerd.
+    ru: Для ctr добавьте --local. Для подов добавьте пару в unpack_config или задайте use_local_image_pull = true и перезапустите containerd.
+  - en: The runtime looks up devices in the files in /etc/cdi and /var/run/cdi. The file was never generated, is out of date, or was lost in a reboot.
+    ru: Среда выполнения ищет устройства в файлах из /etc/cdi и /var/run/cdi. Файл не был создан, устарел или пропал при перезагрузке.
+  - en: No valid CDI specification on the node describes the device {object}
+    ru: Ни одна корректная спецификация CDI на узле не описывает устройство {object}
+  - en: List the specifications and the directories that containerd reads.
+    ru: Выведите спецификации и каталоги, которые читает containerd.
+  - en: Restart the device plugin or toolkit pod on the node, or generate the specification with the tool of the vendor.
+    ru: Перезапустите под плагина устройств или toolkit на узле либо создайте спецификацию утилитой производителя.
+  - en: New pods cannot get the device until the plugin is back.
+    ru: Пока плагин не запустится, новые поды не смогут получить устройство.
+  - en: containerd converts an older configuration format in memory at each start
+    ru: containerd при каждом запуске преобразует старый формат конфигурации в памяти
+  - en: The deprecated containerd setting still works; replace it before the release that removes it
+    ru: Устаревшая настройка containerd пока работает; замените её до выпуска, в котором она будет удалена

@@ -473,8 +473,8 @@ texts:
     ru: Системный под постоянно завершается
   - en: Pod does not reach Running
     ru: Под не переходит в Running
-  - en: Pods have connectivity problems
-    ru: У подов проблемы с сетевой связностью
+  - en: 'A connection or DNS test fails'
+    ru: 'Проверка соединения или DNS завершается ошибкой'
   - en: Node {object} is NotReady
     ru: Узел {object} в состоянии NotReady
   - en: The node's kubelet stopped posting status or reports a problem. The root cause is on that node.
@@ -1324,3 +1324,285 @@ texts:
     ru: 'Задайте targetPort равным {object.expected}.'
   - en: 'the endpoints of the Service have that port'
     ru: 'у эндпоинтов сервиса указан этот порт'
+  - en: Helm marks a revision as pending before it changes anything. If the process is killed, the mark stays and blocks later upgrades.
+    ru: Перед изменениями Helm помечает ревизию как pending. Если процесс прерван, пометка остается и блокирует следующие обновления.
+  - en: The Helm release is locked by an operation that is still running or was interrupted
+    ru: Релиз Helm заблокирован операцией, которая еще идет или была прервана
+  - en: Check the revisions of the release and their status.
+    ru: Проверьте ревизии релиза и их статус.
+  - en: If no pipeline or controller is still working on the release, roll back to the last good revision.
+    ru: Если с релизом уже не работает ни конвейер, ни контроллер, откатитесь к последней рабочей ревизии.
+  - en: A rollback returns the objects to that revision and can restart pods or delete newer objects. It does not undo data migrations.
+    ru: Откат возвращает объекты к этой ревизии и может перезапустить поды или удалить более новые объекты. Миграции данных он не отменяет.
+  - en: Save the values of the release, and back up the data of the application.
+    ru: Сохраните values релиза и сделайте резервную копию данных приложения.
+  - en: If the only revision is pending-install, uninstall the release and install it again.
+    ru: Если единственная ревизия имеет статус pending-install, удалите релиз и установите его заново.
+  - en: Uninstalling deletes the objects of the release, which can include volume claims and their data.
+    ru: При удалении релиза удаляются его объекты, в том числе, возможно, PVC вместе с данными.
+  - en: The release does not exist in this namespace, or it is in the uninstalling or uninstalled state.
+    ru: Релиза нет в этом пространстве имен, либо он находится в состоянии uninstalling или uninstalled.
+  - en: Helm finds no deployed revision of {object} to upgrade in this namespace
+    ru: Helm не находит в этом пространстве имен развернутой ревизии {object} для обновления
+  - en: Find the namespace and status of the release.
+    ru: Найдите пространство имен и статус релиза.
+  - en: Pass the right namespace. If the release does not exist, add --install.
+    ru: Укажите правильное пространство имен. Если релиза нет, добавьте --install.
+  - en: The upgrade changes the objects of the release and can restart pods.
+    ru: Обновление изменяет объекты релиза и может перезапустить поды.
+  - en: If it is stuck in uninstalling, finish the uninstall and install it again.
+    ru: Если релиз завис в состоянии uninstalling, завершите удаление и установите его заново.
+  - en: helm install refuses a name that has a release record, even if that release failed, is pending, or its objects were deleted by hand.
+    ru: helm install не принимает имя, для которого есть запись о релизе, даже если релиз завершился ошибкой, находится в состоянии pending или его объекты удалены вручную.
+  - en: 'The Helm release already exists, or is stuck in a pending or uninstalling state'
+    ru: 'Релиз Helm уже существует или завис в состоянии pending либо uninstalling'
+  - en: Upgrade the existing release, or choose another name.
+    ru: Обновите существующий релиз или выберите другое имя.
+  - en: Helm only changes objects whose managed-by label and meta.helm.sh annotations match the release. This one comes from kubectl, another release, or a component bundled with the distribution.
+    ru: Helm изменяет только объекты, у которых метка managed-by и аннотации meta.helm.sh соответствуют релизу. Этот объект создан через kubectl, другим релизом или встроенным компонентом дистрибутива.
+  - en: '{kind} {object} already exists and does not belong to this Helm release'
+    ru: '{kind} {object} уже существует и не принадлежит этому релизу Helm'
+  - en: Check who manages the object.
+    ru: Проверьте, кто управляет объектом.
+  - en: If something else still manages it, upgrade that installation instead, or turn off this object in the chart values.
+    ru: Если объектом все еще управляет что-то другое, обновляйте ту установку или отключите этот объект в values чарта.
+  - en: Otherwise, save the object as YAML and repeat the command with --take-ownership (Helm 3.17 or later).
+    ru: Иначе сохраните объект в YAML и повторите команду с --take-ownership (Helm 3.17 или новее).
+  - en: Helm overwrites every conflicting object, and a later uninstall deletes it with its data.
+    ru: Helm перезапишет все конфликтующие объекты, а при последующем удалении релиза удалит их вместе с данными.
+  - en: Helm compares the cluster version with kubeVersion in Chart.yaml. A version with a suffix such as -eks or -gke matches only a range that ends in -0. helm template uses a built-in version unless you pass --kube-version.
+    ru: Helm сравнивает версию кластера с kubeVersion в Chart.yaml. Версия с суффиксом вроде -eks или -gke подходит только под диапазон, который оканчивается на -0. helm template использует встроенную версию, если не передан --kube-version.
+  - en: The Helm chart requires Kubernetes {range}, which excludes {version}
+    ru: Чарту Helm нужен Kubernetes {range}, и версия {version} не подходит
+  - en: Compare the requirement with the cluster version.
+    ru: Сравните требование с версией кластера.
+  - en: Use a chart version that supports this cluster.
+    ru: Используйте версию чарта, которая поддерживает этот кластер.
+  - en: Helm stores the chart files, values and rendered manifests of each revision in one Secret. Stray files in the chart directory count too.
+    ru: Helm хранит файлы чарта, values и готовые манифесты каждой ревизии в одном Secret. Посторонние файлы в каталоге чарта тоже учитываются.
+  - en: The record of the Helm release {object} exceeds the 1 MiB limit of a Secret
+    ru: Запись о релизе Helm {object} превышает предел Secret в 1 МиБ
+  - en: Find the largest files in the chart.
+    ru: Найдите самые большие файлы в чарте.
+  - en: List unneeded files in .helmignore, or split the chart.
+    ru: Перечислите ненужные файлы в .helmignore или разделите чарт.
+  - en: The next upgrade deletes objects that are no longer in the chart.
+    ru: Следующее обновление удалит объекты, которых больше нет в чарте.
+  - en: An earlier install or upgrade failed or was interrupted. With this policy, the job leaves the release alone until you repair it.
+    ru: Предыдущая установка или обновление завершились ошибкой или были прерваны. При такой политике задание не трогает релиз, пока вы его не исправите.
+  - en: The Helm controller job stops because the release is {status} and failurePolicy is abort
+    ru: 'Задание Helm-контроллера остановлено: релиз в состоянии {status}, а failurePolicy равен abort'
+  - en: Read the original error in the DESCRIPTION column.
+    ru: Прочитайте исходную ошибку в столбце DESCRIPTION.
+  - en: Fix that error, then roll back to the last good revision so that the job can upgrade again.
+    ru: Устраните эту ошибку и откатитесь к последней рабочей ревизии, чтобы задание снова могло выполнить обновление.
+  - en: Do not switch to the reinstall policy for a network plugin or a chart with CRDs; it uninstalls the release first.
+    ru: 'Не включайте политику reinstall для сетевого плагина или чарта с CRD: она сначала удаляет релиз.'
+  - en: Helm reads NAME/CHART as a chart in a repository unless that local path exists. Each user has a separate repository list, so sudo sees a different one.
+    ru: Helm считает NAME/CHART чартом из репозитория, если такого локального пути нет. У каждого пользователя свой список репозиториев, поэтому под sudo он другой.
+  - en: Helm has no chart repository named {object}
+    ru: В Helm нет репозитория чартов с именем {object}
+  - en: List the repositories of this user.
+    ru: Выведите репозитории этого пользователя.
+  - en: Add the repository, or correct the path of a local chart. In a HelmChart, set spec.repo.
+    ru: Добавьте репозиторий или исправьте путь к локальному чарту. В HelmChart задайте spec.repo.
+  - en: Charts run with your permissions in the cluster, so add only repositories that you trust.
+    ru: Чарты устанавливаются с вашими правами в кластере, поэтому добавляйте только репозитории, которым доверяете.
+  - en: Helm warns that other users can read the kubeconfig; restrict it, but this does not fail the command
+    ru: Helm предупреждает, что kubeconfig могут читать другие пользователи; ограничьте доступ, но на работу команды это не влияет
+  - en: Longhorn volumes appear on the node as SCSI disks. Unless its configuration excludes them, multipathd claims these disks, and they cannot be formatted or mounted.
+    ru: Тома Longhorn видны на узле как SCSI-диски. Если они не исключены в конфигурации multipathd, он захватывает эти диски, и их нельзя отформатировать или смонтировать.
+  - en: Another program, usually multipathd, holds the device of the Longhorn volume
+    ru: Устройство тома Longhorn занято другой программой, обычно multipathd
+  - en: On the node of the pod, check whether the disk has a child device of type mpath.
+    ru: На узле пода проверьте, есть ли у диска дочернее устройство типа mpath.
+  - en: Add devnode "^sd[a-z0-9]+" to the blacklist section of /etc/multipath.conf, and restart multipathd.
+    ru: Добавьте devnode "^sd[a-z0-9]+" в раздел blacklist файла /etc/multipath.conf и перезапустите multipathd.
+  - en: This rule excludes every SCSI disk. If the node boots from a SAN or uses multipath storage, add blacklist_exceptions for those disks first.
+    ru: Это правило исключает все SCSI-диски. Если узел загружается из SAN или использует хранилище с multipath, сначала добавьте эти диски в blacklist_exceptions.
+  - en: The file system is checked before the volume is mounted. If a repair needs confirmation, the mount fails until you run fsck manually.
+    ru: Перед монтированием тома проверяется файловая система. Если исправление требует подтверждения, монтирование не проходит, пока вы не запустите fsck вручную.
+  - en: The file system of the volume has errors that fsck cannot repair automatically
+    ru: В файловой системе тома есть ошибки, которые fsck не может исправить автоматически
+  - en: Read the full fsck output in the events of the pod.
+    ru: Прочитайте полный вывод fsck в событиях пода.
+  - en: Scale the workload to zero, and attach the volume to a node without mounting it (for Longhorn, in its UI).
+    ru: Уменьшите число реплик приложения до нуля и подключите том к узлу, не монтируя его (для Longhorn это делается в его интерфейсе).
+  - en: The workload is stopped during the repair.
+    ru: На время исправления приложение остановлено.
+  - en: List the errors without changing anything.
+    ru: Выведите ошибки, ничего не меняя.
+  - en: Take a snapshot or a backup of the volume.
+    ru: Создайте снимок или резервную копию тома.
+  - en: Repair the file system, detach the volume, and scale the workload up.
+    ru: Исправьте файловую систему, отключите том и снова запустите приложение.
+  - en: 'The repair can lose data: fsck removes or truncates damaged files.'
+    ru: 'Возможна потеря данных: fsck удаляет или обрезает поврежденные файлы.'
+  - en: By default, each replica needs a different node. The node and its disk must allow scheduling, have enough space, and match the tags of the volume.
+    ru: По умолчанию каждой реплике нужен отдельный узел. Узел и его диск должны разрешать размещение, иметь достаточно места и соответствовать тегам тома.
+  - en: Longhorn finds no suitable disk for a replica of the volume
+    ru: Longhorn не находит подходящий диск для реплики тома
+  - en: Read the Scheduled condition, and compare the number of replicas with the number of storage nodes.
+    ru: Посмотрите условие Scheduled и сравните число реплик с числом узлов хранения.
+  - en: Check the capacity and conditions of the Longhorn disks.
+    ru: Проверьте емкость и состояние дисков Longhorn.
+  - en: Add a node or a disk, correct the tags, or lower numberOfReplicas of the volume.
+    ru: Добавьте узел или диск, исправьте теги либо уменьшите numberOfReplicas тома.
+  - en: With fewer replicas, the volume survives fewer failures.
+    ru: С меньшим числом реплик том выдерживает меньше отказов.
+  - en: Replicas fail when their node is unreachable, or their disk is full or broken. The data often remains on the disks, and Longhorn can salvage a replica when its node and disk are available again.
+    ru: Реплики отказывают, когда их узел недоступен либо диск заполнен или неисправен. Данные часто остаются на дисках, и Longhorn может восстановить реплику, когда ее узел и диск снова доступны.
+  - en: 'The Longhorn volume is faulted: it has no healthy replica'
+    ru: 'Том Longhorn в состоянии faulted: у него нет исправных реплик'
+  - en: Check where the replicas are and when they failed.
+    ru: Проверьте, где находятся реплики и когда они отказали.
+  - en: Back up the replica directories on the nodes. Do not delete replicas or upgrade Longhorn while the volume is faulted.
+    ru: Скопируйте каталоги реплик на узлах. Не удаляйте реплики и не обновляйте Longhorn, пока том в состоянии faulted.
+  - en: Bring the nodes and disks back. If the volume stays faulted, salvage the replica that failed last in the Longhorn UI, or restore a backup.
+    ru: Верните узлы и диски в работу. Если том остается в состоянии faulted, выполните Salvage в интерфейсе Longhorn для реплики, отказавшей последней, или восстановите резервную копию.
+  - en: Data written after the replica failed or the backup was taken is lost.
+    ru: Данные, записанные после отказа реплики или создания копии, будут потеряны.
+  - en: The engine stops when its instance-manager pod ends or when it loses all replicas, for example because of CPU starvation or a network outage. The existing mount then returns I/O errors or becomes read-only.
+    ru: Engine останавливается, когда завершается его под instance-manager или теряется связь со всеми репликами, например из-за нехватки CPU или сбоя сети. После этого смонтированный том возвращает ошибки ввода-вывода или становится доступен только для чтения.
+  - en: The engine of the Longhorn volume stopped unexpectedly
+    ru: Процесс engine тома Longhorn неожиданно остановился
+  - en: Check whether an instance-manager pod was replaced, and read its log.
+    ru: Проверьте, не пересоздавался ли под instance-manager, и прочитайте его лог.
+  - en: If the workload still gets I/O errors after the volume is healthy, recreate its pod.
+    ru: Если том уже исправен, а приложение все еще получает ошибки ввода-вывода, пересоздайте его под.
+  - en: The workload restarts. A pod without a controller is not recreated.
+    ru: Приложение перезапустится. Под без контроллера не будет создан заново.
+  - en: Longhorn keeps the share of each disk that storage-minimal-available-percentage sets free. Snapshots, orphaned replicas and other files on the same file system also use space.
+    ru: Longhorn оставляет свободной долю диска, заданную в storage-minimal-available-percentage. Место занимают также снимки, осиротевшие реплики и другие файлы в той же файловой системе.
+  - en: A Longhorn disk has too little free space for more replica data
+    ru: На диске Longhorn слишком мало свободного места для новых данных реплик
+  - en: Enlarge the disk or add another one. To free space instead, back up the volumes first.
+    ru: Увеличьте диск или добавьте еще один. Если вместо этого вы освобождаете место, сначала создайте резервные копии томов.
+  - en: Delete unneeded snapshots and orphaned data in the Longhorn UI. Do not delete files from replica directories.
+    ru: Удалите ненужные снимки и осиротевшие данные в интерфейсе Longhorn. Не удаляйте файлы из каталогов реплик.
+  - en: The deleted data is lost. Deleting a snapshot can temporarily need more space.
+    ru: Удаленные данные будут потеряны. Удаление снимка может временно потребовать больше места.
+  - en: Longhorn counts the full size of each replica, even if it holds little data. The limit is the disk size minus the reserved space, multiplied by the over-provisioning percentage.
+    ru: Longhorn учитывает полный размер каждой реплики, даже если данных в ней мало. Лимит равен размеру диска за вычетом резерва, умноженному на процент избыточного выделения.
+  - en: The requested volume sizes exceed the provisioning limit of a Longhorn disk
+    ru: Запрошенные размеры томов превышают лимит выделения места на диске Longhorn
+  - en: Add disk capacity, request a smaller size, or raise the percentage.
+    ru: Добавьте дисковое пространство, запросите меньший размер или увеличьте процент.
+  - en: Above 100 percent, growing volumes can fill the disk, and their replicas then fail.
+    ru: При значении выше 100 процентов растущие тома могут заполнить диск, и их реплики откажут.
+  - en: Longhorn identifies a disk by the UUID in its longhorn-disk.cfg file. It does not use the path while the file is missing or has another UUID.
+    ru: Longhorn опознает диск по UUID в его файле longhorn-disk.cfg. Пока файла нет или UUID в нем другой, этот путь не используется.
+  - en: The Longhorn disk is not mounted, or it was replaced or erased
+    ru: Диск Longhorn не смонтирован, заменен или очищен
+  - en: On the node, check what is mounted at the path of the disk.
+    ru: Проверьте на узле, что смонтировано по пути диска.
+  - en: If the original disk exists, mount it at that path, and list it by UUID in /etc/fstab.
+    ru: Если исходный диск на месте, смонтируйте его по этому пути и укажите в /etc/fstab по UUID.
+  - en: A wrong entry in /etc/fstab can prevent the node from booting.
+    ru: Ошибка в /etc/fstab может помешать загрузке узла.
+  - en: If the disk was replaced, verify that each of its volumes has a healthy replica elsewhere or a backup.
+    ru: Если диск заменен, убедитесь, что у каждого его тома есть исправная реплика в другом месте или резервная копия.
+  - en: Then, in the Longhorn UI, disable scheduling on the disk, delete its failed replicas, remove it, and add it again.
+    ru: Затем в интерфейсе Longhorn запретите размещение на диске, удалите его отказавшие реплики, удалите диск и добавьте его снова.
+  - en: Deleting the only replica of a volume loses its data.
+    ru: Удаление единственной реплики тома приводит к потере его данных.
+  - en: The driver deployer reads the directory from the command line of a kubelet or k3s process. If it finds neither, it does not deploy the CSI driver.
+    ru: Установщик драйвера берет каталог из командной строки процесса kubelet или k3s. Если их не найдено, драйвер CSI не устанавливается.
+  - en: Longhorn cannot detect the root directory of the kubelet
+    ru: Longhorn не может определить корневой каталог kubelet
+  - en: 'Find the directory on a node: it is the part of the path before /pods.'
+    ru: 'Найдите каталог на узле: это часть пути перед /pods.'
+  - en: Set the Helm value csi.kubeletRootDir, or KUBELET_ROOT_DIR in the longhorn-driver-deployer Deployment, to that directory.
+    ru: Укажите этот каталог в значении Helm csi.kubeletRootDir или в KUBELET_ROOT_DIR в Deployment longhorn-driver-deployer.
+  - en: The CSI pods are redeployed. With a wrong directory, volumes cannot be mounted.
+    ru: Поды CSI будут пересозданы. С неверным каталогом тома не смонтируются.
+  - en: Uninstalling Longhorn deletes its volumes, so the uninstall job fails until you confirm it with this setting.
+    ru: Вместе с Longhorn удаляются его тома, поэтому задание удаления завершается ошибкой, пока вы не подтвердите его этой настройкой.
+  - en: Longhorn refuses to uninstall because deleting-confirmation-flag is false
+    ru: Longhorn не удаляется, потому что deleting-confirmation-flag равен false
+  - en: List the volumes that would be deleted.
+    ru: Выведите тома, которые будут удалены.
+  - en: Back up the volumes that you need outside the cluster, and stop the workloads that use Longhorn.
+    ru: Сохраните копии нужных томов вне кластера и остановите приложения, использующие Longhorn.
+  - en: These workloads become unavailable.
+    ru: Эти приложения станут недоступны.
+  - en: Only if you intend to remove Longhorn, set the flag and uninstall again.
+    ru: Только если вы действительно удаляете Longhorn, установите флаг и повторите удаление.
+  - en: All Longhorn volumes and their data are deleted. An uninstall job that is still retrying starts to delete them at once.
+    ru: Все тома Longhorn и их данные будут удалены. Задание удаления, которое еще повторяет попытки, сразу начнет их удалять.
+  - en: Longhorn compares its version with the one recorded in the cluster, and stops unless the change is a patch upgrade or an upgrade to the next minor version.
+    ru: Longhorn сравнивает свою версию с записанной в кластере и останавливается, если это не обновление патч-версии и не переход на следующую минорную версию.
+  - en: Longhorn does not support skipping a minor version or downgrading
+    ru: Longhorn не поддерживает пропуск минорной версии и понижение версии
+  - en: Check the recorded version.
+    ru: Проверьте записанную версию.
+  - en: Return to that version with helm rollback or its manifest, back up the volumes, and upgrade one minor version at a time.
+    ru: Вернитесь к этой версии через helm rollback или ее манифест, создайте копии томов и обновляйте по одной минорной версии.
+  - en: The Longhorn managers restart. A completed upgrade cannot be reverted.
+    ru: Поды longhorn-manager перезапустятся. Завершенное обновление нельзя откатить.
+  - en: At startup, the manager calls its webhook by the Service name, and exits if no response arrives. This needs cluster DNS, pod traffic between nodes, and hairpin traffic from a pod to itself.
+    ru: При запуске менеджер обращается к своему вебхуку по имени Service и завершается, если ответа нет. Для этого нужны DNS кластера, трафик подов между узлами и hairpin-трафик от пода к самому себе.
+  - en: longhorn-manager cannot reach its own webhook through the Service {object}
+    ru: longhorn-manager не может обратиться к своему вебхуку через Service {object}
+  - en: Check that the Service has endpoints, and whether a NetworkPolicy applies.
+    ru: Проверьте, есть ли у Service эндпоинты и действует ли NetworkPolicy.
+  - en: While the manager is starting, check that the name resolves in its pod.
+    ru: Пока менеджер запускается, проверьте, разрешается ли имя в его поде.
+  - en: Check the firewall between the nodes and the hairpin mode of the pod network.
+    ru: Проверьте межсетевой экран между узлами и режим hairpin в сети подов.
+  - en: Some open-iscsi builds create directories that they can enter only with this capability. With container-selinux newer than 2.189.0, Longhorn volumes then attach and detach in a loop.
+    ru: Некоторые сборки open-iscsi создают каталоги, в которые могут войти только с этой привилегией. С container-selinux новее 2.189.0 тома Longhorn из-за этого циклически подключаются и отключаются.
+  - en: SELinux denies iscsiadm the dac_override capability, so iSCSI volumes cannot attach
+    ru: SELinux запрещает iscsiadm привилегию dac_override, поэтому тома iSCSI не подключаются
+  - en: Check the recent denials on the node.
+    ru: Проверьте недавние запреты на узле.
+  - en: Allow the capability on each affected node.
+    ru: Разрешите эту привилегию на каждом затронутом узле.
+  - en: The iSCSI tools can then bypass file permissions. To undo this, run semodule -r local_longhorn.
+    ru: Утилиты iSCSI смогут обходить права доступа к файлам. Для отмены выполните semodule -r local_longhorn.
+  - en: Both the server and the kernel of the node must support the version in the mount options; Longhorn needs NFSv4. A regression in Linux 6.5.6 and in Ubuntu kernels 5.15.0-94, 6.5.0-21 and 6.5.0-1014-aws causes the same error.
+    ru: Версию из параметров монтирования должны поддерживать и сервер, и ядро узла; для Longhorn нужна NFSv4. Ту же ошибку вызывает регрессия в Linux 6.5.6 и в ядрах Ubuntu 5.15.0-94, 6.5.0-21 и 6.5.0-1014-aws.
+  - en: The node and the NFS server cannot use the requested NFS version
+    ru: Узел и сервер NFS не могут использовать запрошенную версию NFS
+  - en: Check the kernel of the node and its NFSv4 support.
+    ru: Проверьте ядро узла и поддержку NFSv4 в нем.
+  - en: If you run the NFS server, check its enabled versions there.
+    ru: Если сервер NFS ваш, проверьте на нем включенные версии.
+  - en: Set a version that both support in the mount options, or install a fixed kernel.
+    ru: Укажите в параметрах монтирования версию, которую поддерживают обе стороны, или установите исправленное ядро.
+  - en: A new kernel needs a reboot. Drain the node first.
+    ru: Для нового ядра нужна перезагрузка. Сначала выполните drain узла.
+  - en: The directory does not exist or is not exported under this path. If an export has fsid=0, NFSv4 clients must give paths relative to it.
+    ru: Каталог не существует или не экспортирован по этому пути. Если у экспорта задан fsid=0, клиенты NFSv4 должны указывать пути относительно него.
+  - en: The NFS server does not offer the path {object}
+    ru: Сервер NFS не предоставляет путь {object}
+  - en: On the NFS server, list the exports and check the directory.
+    ru: На сервере NFS выведите экспорты и проверьте каталог.
+  - en: Correct the path in the volume or backup target, or create and export the directory.
+    ru: Исправьте путь в томе или в хранилище резервных копий либо создайте и экспортируйте каталог.
+  - en: If the directory held data before, a new one gives the workload an empty volume.
+    ru: Если раньше в каталоге были данные, с новым каталогом приложение получит пустой том.
+  - en: By default, the kubelet changes the group and permissions of all files at each mount. With many files, this delays the start of the pod.
+    ru: По умолчанию kubelet меняет группу и права всех файлов при каждом монтировании. Если файлов много, это задерживает запуск пода.
+  - en: The pod waits while the kubelet applies fsGroup to every file of its volume
+    ru: Под ждет, пока kubelet применит fsGroup к каждому файлу его тома
+  - en: Check the security context of the pod.
+    ru: Проверьте контекст безопасности пода.
+  - en: Let the current change finish, then set fsGroupChangePolicy to OnRootMismatch in the pod template.
+    ru: Дождитесь окончания текущей операции, затем задайте fsGroupChangePolicy равным OnRootMismatch в шаблоне пода.
+  - en: The pods restart. Files are no longer corrected if the root directory of the volume already matches.
+    ru: Поды перезапустятся. Права файлов больше не исправляются, если у корневого каталога тома они уже верны.
+  - en: Another Longhorn backup operation holds the lock of the volume; this clears when it ends
+    ru: Блокировку тома держит другая операция резервного копирования Longhorn; после ее завершения это пройдет
+  - en: 'The pod was scheduled afterward, so the earlier FailedScheduling event is over'
+    ru: 'Позже под был назначен на узел, поэтому прежнее событие FailedScheduling уже неактуально'
+  - en: 'The pod got its network and its volumes afterward, so the earlier warning is over'
+    ru: 'Позже под получил сеть и тома, поэтому прежнее предупреждение уже неактуально'
+  - en: 'The volume was attached afterward, so the earlier FailedAttachVolume event is over'
+    ru: 'Позже том был подключен, поэтому прежнее событие FailedAttachVolume уже неактуально'
+  - en: 'The image was pulled afterward, so the earlier failure is over'
+    ru: 'Позже образ был загружен, поэтому прежняя ошибка уже неактуальна'
+  - en: 'The volume was provisioned afterward, so the earlier event is over'
+    ru: 'Позже том был создан, поэтому прежнее событие уже неактуально'
+  - en: 'The node registered afterward, so the earlier error is over'
+    ru: 'Позже узел зарегистрировался, поэтому прежняя ошибка уже неактуальна'

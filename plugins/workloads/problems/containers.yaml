@@ -1,5 +1,5 @@
 # Pods that have a node and are not Ready.
-errors:
+problems:
   absent-config:
     problem: config-missing
     title: '{object} does not exist, and {workload} needs it'
@@ -21,7 +21,7 @@ errors:
   image-name-invalid:
     problem: image-pull
     order: 10
-    line: '^InvalidImageName'
+    pattern: '^InvalidImageName'
     title: 'The image name {actual} is invalid'
     object: {image: '{actual}'}
     steps:
@@ -36,7 +36,7 @@ errors:
   image-never-pulled:
     problem: image-pull
     order: 11
-    line: '^ErrImageNeverPull'
+    pattern: '^ErrImageNeverPull'
     title: 'The image {actual} is not on {machine}, and imagePullPolicy is Never'
     object: {image: '{actual}'}
     steps:
@@ -48,7 +48,7 @@ errors:
   registry-rate-limit:
     problem: image-pull
     order: 12
-    line: '(?i)toomanyrequests|429 Too Many Requests'
+    pattern: '(?i)toomanyrequests|429 Too Many Requests'
     title: 'The registry limits the rate of pulls, and refuses {actual}'
     object: {image: '{actual}'}
     steps:
@@ -58,7 +58,7 @@ errors:
   registry-untrusted:
     problem: image-pull
     order: 13
-    line: 'https://(?P<registry>[\w.:-]+)/.*x509: '
+    pattern: 'https://(?P<registry>[\w.:-]+)/.*x509: '
     suspected: true
     title: '{machine} does not trust the certificate of the registry {registry}'
     object: {resource: '{registry}'}
@@ -70,7 +70,7 @@ errors:
   registry-without-tls:
     problem: image-pull
     order: 14
-    line: 'https://(?P<registry>[\w.:-]+)/.*HTTP response to HTTPS'
+    pattern: 'https://(?P<registry>[\w.:-]+)/.*HTTP response to HTTPS'
     title: 'The registry {registry} speaks plain HTTP, and {machine} expects HTTPS'
     object: {resource: '{registry}'}
     steps:
@@ -81,7 +81,7 @@ errors:
   registry-unresolved:
     problem: image-pull
     order: 15
-    line: 'lookup (?P<registry>[\w.-]+)(?: on \S+)?: '
+    pattern: 'lookup (?P<registry>[\w.-]+)(?: on \S+)?: '
     suspected: true
     title: '{machine} cannot resolve the registry {registry}'
     object: {resource: '{registry}'}
@@ -93,7 +93,7 @@ errors:
   registry-unreachable:
     problem: image-pull
     order: 16
-    line: 'https?://(?P<registry>[\w.:-]+)/.*(?:dial tcp|proxyconnect|handshake timeout|connection reset)'
+    pattern: 'https?://(?P<registry>[\w.:-]+)/.*(?:dial tcp|proxyconnect|handshake timeout|connection reset)'
     suspected: true
     title: '{machine} cannot connect to the registry {registry}'
     object: {resource: '{registry}'}
@@ -105,7 +105,7 @@ errors:
   pull-secret-absent:
     problem: image-pull
     order: 17
-    line: '(?:(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:).*image pull secrets \((?P<secret>[\w., -]+)\)'
+    pattern: '(?:(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:).*image pull secrets \((?P<secret>[\w., -]+)\)'
     title: 'The pull secret {secret} of {object} does not exist'
     object: {apiObject: 'Secret {namespace}/{secret}', actual: missing}
     steps:
@@ -117,7 +117,7 @@ errors:
   image-denied-or-absent:
     problem: image-pull
     order: 18
-    line: repository does not exist or may require
+    pattern: repository does not exist or may require
     unless: no basic auth
     suspected: true
     title: 'The image {actual} does not exist, or the registry requires a login'
@@ -134,7 +134,7 @@ errors:
   registry-login-refused:
     problem: image-pull
     order: 19
-    line: '(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:'
+    pattern: '(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:'
     title: 'The registry refuses to give {actual} without valid credentials'
     object: {image: '{actual}'}
     steps:
@@ -146,7 +146,7 @@ errors:
   image-wrong-platform:
     problem: image-pull
     order: 20
-    line: 'no match for platform|no matching manifest|no image found in (?:manifest list|image index)'
+    pattern: 'no match for platform|no matching manifest|no image found in (?:manifest list|image index)'
     title: 'The image {actual} is not built for the architecture of {machine}'
     object: {image: '{actual}'}
     steps:
@@ -161,7 +161,7 @@ errors:
   image-absent:
     problem: image-pull
     order: 21
-    line: '(?i): not found|manifest unknown|name unknown|manifest for \S+ not found'
+    pattern: '(?i): not found|manifest unknown|name unknown|manifest for \S+ not found'
     title: 'The image {actual} does not exist in its registry'
     object: {image: '{actual}'}
     steps:
@@ -186,7 +186,7 @@ errors:
   command-absent:
     problem: start-failed
     order: 10
-    line: 'exec: \W*?(?P<command>[\w./-]+)\W*: '
+    pattern: 'exec: \W*?(?P<command>[\w./-]+)\W*: '
     title: 'The command {command} of {object} is not in its image, or is not executable'
     object: {apiField: command, in: '{object}', actual: '{command}'}
     steps:
@@ -198,7 +198,7 @@ errors:
   root-image-refused:
     problem: start-failed
     order: 11
-    line: has runAsNonRoot
+    pattern: has runAsNonRoot
     title: '{object} sets runAsNonRoot, but its image has no numeric non-root user'
     object: {apiField: securityContext.runAsNonRoot, in: '{object}'}
     steps:
@@ -210,7 +210,7 @@ errors:
   post-start-hook-fails:
     problem: start-failed
     order: 9
-    line: PostStartHook
+    pattern: PostStartHook
     object: {apiField: lifecycle.postStart, in: '{object}'}
     title: 'The postStart hook of {container} in {object} fails'
     steps:
@@ -222,7 +222,7 @@ errors:
   sub-path-mismatch:
     problem: start-failed
     order: 9
-    line: '/volume-subpaths/(?P<volume>[\w-]+)/.*not a directory'
+    pattern: '/volume-subpaths/(?P<volume>[\w-]+)/.*not a directory'
     object: {apiField: subPath, in: '{object}'}
     title: '{object} cannot mount a subPath of the volume {volume}: one side is a directory'
     steps:
@@ -301,7 +301,7 @@ errors:
   probe-path-absent:
     problem: readiness-failing
     order: 10
-    line: 'statuscode: 404'
+    pattern: 'statuscode: 404'
     title: 'The readiness probe of {object} requests a path that does not exist'
     steps:
       - text: 'Correct the probe, or give the container more time with a startup probe.'
@@ -342,7 +342,7 @@ errors:
   writes-to-read-only:
     problem: crashing
     order: 10
-    line: '(?i)read-only file system'
+    pattern: '(?i)read-only file system'
     suspected: true
     object: {apiField: securityContext.readOnlyRootFilesystem, in: '{object}'}
     title: 'The container {container} of {object} writes to a read-only file system'
@@ -355,7 +355,7 @@ errors:
   token-absent:
     problem: crashing
     order: 11
-    line: '(?i)/serviceaccount/.*no such file'
+    pattern: '(?i)/serviceaccount/.*no such file'
     suspected: true
     object: {apiField: automountServiceAccountToken, in: '{object}'}
     title: 'The container {container} of {object} needs a service account token, and has none'
@@ -368,7 +368,7 @@ errors:
   account-forbidden:
     problem: crashing
     order: 12
-    line: 'system:serviceaccount:[\w-]+:(?P<account>[\w.-]+)\W+ cannot (?P<verb>\w+) resource \W+(?P<resource>[\w/]+)'
+    pattern: 'system:serviceaccount:[\w-]+:(?P<account>[\w.-]+)\W+ cannot (?P<verb>\w+) resource \W+(?P<resource>[\w/]+)'
     suspected: true
     object: {apiObject: 'ServiceAccount {namespace}/{account}'}
     title: 'The ServiceAccount {account} of {object} may not {verb} {resource}'
@@ -380,7 +380,7 @@ errors:
   binary-for-other-platform:
     problem: crashing
     order: 13
-    line: exec format error
+    pattern: exec format error
     suspected: true
     object: {apiField: image, in: '{object}'}
     title: 'The program in {container} of {object} is not built for the architecture of {machine}'
@@ -411,7 +411,7 @@ errors:
   storage-limit-exceeded:
     problem: pod-failed
     order: 10
-    line: 'exceed.*limit'
+    pattern: 'exceed.*limit'
     title: '{object} was evicted for exceeding its limit on ephemeral storage'
     steps:
       - text: 'Raise the limit, or write the data to a persistent volume.'
@@ -422,7 +422,7 @@ errors:
   evicted-for-memory:
     problem: pod-failed
     order: 11
-    line: 'low on resource: memory'
+    pattern: 'low on resource: memory'
     suspected: true
     title: '{machine} is low on memory, and evicts {object}, which uses more than it requests'
     steps:
@@ -434,7 +434,7 @@ errors:
   pod-deadline-reached:
     problem: pod-failed
     order: 12
-    line: longer than the specified deadline
+    pattern: longer than the specified deadline
     object: {apiField: activeDeadlineSeconds, in: '{object}'}
     title: 'The kubelet stops the pods of {object} at their activeDeadlineSeconds'
     steps:

@@ -1,9 +1,9 @@
 # Controllers, Services, disruption budgets and deletions.
-errors:
+problems:
   quota-used-up:
     problem: pods-refused
     order: 10
-    line: 'exceeded quota: (?P<quota>[\w.-]+)'
+    pattern: 'exceeded quota: (?P<quota>[\w.-]+)'
     title: 'The quota {namespace}/{quota} is used up, so {object} gets no new pods'
     object: {apiObject: 'ResourceQuota {namespace}/{quota}'}
     steps:
@@ -15,7 +15,7 @@ errors:
   quota-needs-resources:
     problem: pods-refused
     order: 11
-    line: 'failed quota: (?P<quota>[\w.-]+)'
+    pattern: 'failed quota: (?P<quota>[\w.-]+)'
     title: 'ResourceQuota {namespace}/{quota} requires requests or limits that {object} lacks'
     object: {apiField: resources, in: '{object}'}
     steps:
@@ -27,7 +27,7 @@ errors:
   outside-limit-range:
     problem: pods-refused
     order: 12
-    line: '(?:m..imum \S+ usage|ratio) per (?:Container|Pod)'
+    pattern: '(?:m..imum \S+ usage|ratio) per (?:Container|Pod)'
     title: 'A LimitRange in {namespace} rejects the resources of {object}'
     object: {apiObject: 'LimitRange in {namespace}'}
     steps:
@@ -38,7 +38,7 @@ errors:
   pod-security-refuses:
     problem: pods-refused
     order: 13
-    line: 'violates PodSecurity \W*(?P<level>[\w:.]+)'
+    pattern: 'violates PodSecurity \W*(?P<level>[\w:.]+)'
     title: '{object} violates the Pod Security level {level} of its namespace'
     object: {apiField: securityContext, in: '{object}'}
     steps:
@@ -50,7 +50,7 @@ errors:
   absent-account:
     problem: pods-refused
     order: 14
-    line: 'serviceaccount \W*(?P<account>[\w.-]+)\W* not found'
+    pattern: 'serviceaccount \W*(?P<account>[\w.-]+)\W* not found'
     title: 'ServiceAccount {namespace}/{account} does not exist, and {object} needs it'
     object: {apiObject: 'ServiceAccount {namespace}/{account}', actual: missing}
     steps:
@@ -60,7 +60,7 @@ errors:
   webhook-unanswered:
     problem: pods-refused
     order: 15
-    line: 'failed calling webhook \W*(?P<name>[\w.-]+)'
+    pattern: 'failed calling webhook \W*(?P<name>[\w.-]+)'
     suspected: true
     title: 'The admission webhook {name} does not answer, so no pods are created'
     object: {apiObject: 'webhook {name}'}
@@ -127,7 +127,7 @@ errors:
   autoscaler-lacks-requests:
     problem: autoscaler-inactive
     order: 10
-    line: 'missing request for (?P<resource>\w+)'
+    pattern: 'missing request for (?P<resource>\w+)'
     title: '{object} cannot scale {related}, whose pods request no {resource}'
     steps:
       - text: 'Set the request in the pod template: utilization is a percentage of it.'
@@ -136,7 +136,7 @@ errors:
   autoscaler-lacks-target:
     problem: autoscaler-inactive
     order: 11
-    line: 'current scale: .*(?:not found|no matches)'
+    pattern: 'current scale: .*(?:not found|no matches)'
     title: '{object} scales {related}, which does not exist'
     steps:
       - text: 'Correct scaleTargetRef, or delete the autoscaler.'
@@ -145,7 +145,7 @@ errors:
   autoscaler-lacks-metrics:
     problem: autoscaler-inactive
     order: 12
-    line: could not find the requested resource
+    pattern: could not find the requested resource
     object: {apiObject: metrics API, actual: missing}
     title: '{object} gets no metrics, because the cluster serves no metrics API'
     steps:
@@ -232,7 +232,7 @@ errors:
   load-balancer-refuses:
     problem: no-load-balancer
     order: 10
-    line: '.'
+    pattern: '.'
     title: 'The load balancer controller gives {object} no address'
     steps:
       - text: 'Correct what the event names, such as an address pool that is missing or full.'
@@ -283,7 +283,7 @@ errors:
   discovery-blocks-deletion:
     problem: namespace-stuck
     order: 10
-    line: 'server APIs: (?P<api>[\w./-]+)'
+    pattern: 'server APIs: (?P<api>[\w./-]+)'
     title: '{object} stays in Terminating because the API {api} is unavailable'
     steps:
       - text: 'Restore the backend of that APIService, or delete the APIService if it is stale.'
@@ -293,7 +293,7 @@ errors:
   contents-block-deletion:
     problem: namespace-stuck
     order: 11
-    line: 'finalizers remaining: '
+    pattern: 'finalizers remaining: '
     title: '{object} stays in Terminating because of the finalizer {actual} in it'
     steps:
       - text: Restore the controller that owns the finalizer. Remove the finalizer only if that controller is gone for good.

@@ -1,33 +1,33 @@
 # What a cause does to its subjects. `line` is matched against their kind, or "Terminating".
-errors:
+problems:
   impact-on-deletion:
     problem: impact
-    line: Terminating
+    pattern: Terminating
     title: '{workload} cannot be deleted'
 
   impact-on-pods:
     problem: impact
-    line: '^Pod$'
+    pattern: '^Pod$'
     title: '{workload}: {count} not Ready ({status})'
 
   impact-on-service:
     problem: impact
-    line: '^Service$'
+    pattern: '^Service$'
     title: 'Clients cannot reach {workload}'
 
   impact-on-claim:
     problem: impact
-    line: '^PersistentVolumeClaim$'
+    pattern: '^PersistentVolumeClaim$'
     title: '{workload} has no volume'
 
   impact-on-autoscaler:
     problem: impact
-    line: '^HorizontalPodAutoscaler$'
+    pattern: '^HorizontalPodAutoscaler$'
     title: '{workload} does not scale its target'
 
   impact-on-drain:
     problem: impact
-    line: '^PodDisruptionBudget$'
+    pattern: '^PodDisruptionBudget$'
     title: kubectl drain does not finish
 
   impact-on-controller:

@@ -1,5 +1,5 @@
 # Nodes that run no pods, and pods that get no node.
-errors:
+problems:
   unready-node:
     problem: node-not-ready
     quotes: true
@@ -95,7 +95,7 @@ errors:
   selects-control-plane:
     problem: control-plane-only
     order: 10
-    line: 'available: .*, \d+ (?:node|Insufficient|Too many)'
+    pattern: 'available: .*, \d+ (?:node|Insufficient|Too many)'
     title: 'Only control plane nodes fit {workload}, and their taint keeps it off'
     steps:
       - text: 'Let the pod template select a worker, or add a toleration if it belongs on the control plane.'
@@ -161,7 +161,7 @@ errors:
   claim-has-one-pod:
     problem: unschedulable
     order: 9
-    line: ReadWriteOncePod
+    pattern: ReadWriteOncePod
     suspected: true
     object: {apiField: persistentVolumeClaim, in: '{object}'}
     title: 'Another pod uses the ReadWriteOncePod claim of {object}'
@@ -173,7 +173,7 @@ errors:
   anti-affinity:
     problem: unschedulable
     order: 10
-    line: anti-affinity rules
+    pattern: anti-affinity rules
     suspected: true
     title: 'Pod anti-affinity leaves no node for {object}'
     object: {apiField: podAntiAffinity, in: '{object}'}
@@ -186,7 +186,7 @@ errors:
   pod-affinity:
     problem: unschedulable
     order: 11
-    line: match pod affinity
+    pattern: match pod affinity
     suspected: true
     title: 'No node runs the pods that the pod affinity of {object} requires'
     object: {apiField: podAffinity, in: '{object}'}
@@ -199,7 +199,7 @@ errors:
   topology-spread:
     problem: unschedulable
     order: 12
-    line: topology spread
+    pattern: topology spread
     suspected: true
     title: 'No node satisfies the topology spread constraints of {object}'
     object: {apiField: topologySpreadConstraints, in: '{object}'}
@@ -212,7 +212,7 @@ errors:
   insufficient-resource:
     problem: unschedulable
     order: 13
-    line: 'Insufficient (?P<resource>[\w./-]*\w)'
+    pattern: 'Insufficient (?P<resource>[\w./-]*\w)'
     suspected: true
     title: 'No suitable node has enough {resource} left for {object}'
     object: {apiField: 'resources.requests.{resource}', in: '{object}'}
@@ -225,7 +225,7 @@ errors:
   no-free-host-port:
     problem: unschedulable
     order: 14
-    line: free ports
+    pattern: free ports
     suspected: true
     title: 'No suitable node has the host ports of {object} free'
     object: {apiField: hostPort, in: '{object}'}
@@ -238,7 +238,7 @@ errors:
   selector-unmatched:
     problem: unschedulable
     order: 15
-    line: 'Pod.s node affinity|match node selector'
+    pattern: 'Pod.s node affinity|match node selector'
     unless: 'unschedulable|taint \{(?:[^n]|node\.kubernetes)'
     suspected: true
     title: 'No schedulable node matches the node selector or affinity of {object}'

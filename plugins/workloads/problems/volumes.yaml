@@ -1,5 +1,5 @@
 # Claims that are not bound, and volumes that are not mounted.
-errors:
+problems:
   absent-claim:
     problem: claim-missing
     title: '{object} does not exist'
@@ -106,7 +106,7 @@ errors:
   csi-driver-absent:
     problem: mount-failed
     order: 10
-    line: '(?:driver name|does not contain driver) (?P<driver>[\w.-]+)'
+    pattern: '(?:driver name|does not contain driver) (?P<driver>[\w.-]+)'
     title: 'The CSI driver {driver} is not registered on {machine}'
     object: {apiField: spec.drivers, in: 'CSINode {machine}', expected: '{driver}'}
     steps:
@@ -119,7 +119,7 @@ errors:
   multi-attach:
     problem: mount-failed
     order: 11
-    line: Multi-Attach error
+    pattern: Multi-Attach error
     title: 'A volume of {object} is attached to another node, and allows only one'
     steps:
       - text: 'Run one replica with the strategy Recreate, or use a ReadWriteMany volume.'
@@ -130,7 +130,7 @@ errors:
   host-path-absent:
     problem: mount-failed
     order: 12
-    line: 'hostPath type check failed: (?P<path>\S+)'
+    pattern: 'hostPath type check failed: (?P<path>\S+)'
     title: '{object} needs {path} on {machine}, which is missing or has another type'
     object: {file: '{path}'}
     steps:

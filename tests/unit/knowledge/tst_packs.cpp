@@ -129,6 +129,12 @@ void TestPacks::refuses_data()
     row("a pattern that matches every line", "signatures",
         QStringLiteral(R"({"id": "a.b", "component": "host", "pattern": "x*", "title": %1})").arg(words),
         "matches an empty line");
+    const QString signature =
+        QStringLiteral(R"({"id": "a.b", "component": "host", "pattern": %2, "title": %1})").arg(words);
+    row("a long pattern", "signatures", signature.arg(u'"' + QString(301, u'x') + u'"'), "write a list");
+    row("no alternatives", "signatures", signature.arg(QLatin1String("[]")), "must not be empty");
+    row("an unknown term", "signatures", signature.arg(QLatin1String(R"(["a", "b{term.c}"])")),
+        "declares {term.c}");
     row("a look-ahead, which RE2 lacks", "signatures",
         QStringLiteral(R"~({"id": "a.b", "component": "host", "pattern": "(?=x)", "title": %1})~").arg(words),
         "invalid regular expression");

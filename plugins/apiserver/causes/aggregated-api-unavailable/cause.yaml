@@ -76,4 +76,12 @@ signatures:
     component: apiserver
     health: degraded
     title: Clients cannot discover the resources of an aggregated API
-    pattern: '[Uu]nable to retrieve the complete list of server APIs: |couldn.t get resource list for (?P<group>[\w.]+/\w+): |stale GroupVersion discovery: |Metrics API not available|[Uu]nable to handle the request \(get \S*metrics\.k8s\.io|[Ff]ailed to discover some groups|Discovery failed for some groups|loading OpenAPI spec for \\*"v\S+\.\S+ failed with'
+    pattern:
+      - '[Uu]nable to retrieve the complete list of server APIs: '
+      - 'couldn.t get resource list for (?P<group>[\w.]+/\w+): '
+      - 'stale GroupVersion discovery: '
+      - 'Metrics API not available'
+      - '[Uu]nable to handle the request \(get \S*metrics\.k8s\.io'
+      - '[Ff]ailed to discover some groups'
+      - 'Discovery failed for some groups'
+      - 'loading OpenAPI spec for \\*"v\S+\.\S+ failed with'

@@ -29,4 +29,12 @@ signatures:
   apiserver.join.wrong-ca:
     component: certificates
     title: Cluster CA does not match the hash in the join command
-    pattern: 'cluster CA found in cluster-info \S+ is invalid|public key sha256:\S+ not pinned|none of the public keys \\*"?sha256:|invalid (?:discovery )?token CA cert(?:ificate)? hash|invalid public key hash|unknown (?:public key )?hash format|hash-format \S+ is not supported|discovery-token-ca-cert-hash[^\n]*(?:invalid|unsupported|mismatch)'
+    pattern:
+      - 'cluster CA found in cluster-info \S+ is invalid'
+      - 'public key sha256:\S+ not pinned'
+      - 'none of the public keys \\*"?sha256:'
+      - 'invalid (?:discovery )?token CA cert(?:ificate)? hash'
+      - 'invalid public key hash'
+      - 'unknown (?:public key )?hash format'
+      - 'hash-format \S+ is not supported'
+      - 'discovery-token-ca-cert-hash[^\n]*(?:invalid|unsupported|mismatch)'

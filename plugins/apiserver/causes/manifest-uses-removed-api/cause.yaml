@@ -33,4 +33,23 @@ signatures:
     component: apiserver
     title: A removed API version was requested
     in: ['*']
-    pattern: no matches for kind \\*"(?P<kind>\w+)\\*" in version \\*"(?P<api>extensions/v1beta1|apps/v1beta[12]|(?:policy|batch|node\.k8s\.io|events\.k8s\.io|discovery\.k8s\.io|networking\.k8s\.io|rbac\.authorization\.k8s\.io|admissionregistration\.k8s\.io|apiextensions\.k8s\.io|apiregistration\.k8s\.io|authentication\.k8s\.io|authorization\.k8s\.io|certificates\.k8s\.io|coordination\.k8s\.io|scheduling\.k8s\.io|storage\.k8s\.io)/v1beta1|autoscaling/v2beta[12]|flowcontrol\.apiserver\.k8s\.io/v1beta[123])\\*"
+    pattern: 'no matches for kind \\*"(?P<kind>\w+)\\*" in version \\*"(?P<api>extensions/v1beta1|apps/v1beta[12]|{term.group-without-v1beta1}/v1beta1|autoscaling/v2beta[12]|flowcontrol\.apiserver\.k8s\.io/v1beta[123])\\*"'
+
+terms:
+  group-without-v1beta1:
+    - 'policy'
+    - 'batch'
+    - 'node\.k8s\.io'
+    - 'events\.k8s\.io'
+    - 'discovery\.k8s\.io'
+    - 'networking\.k8s\.io'
+    - 'rbac\.authorization\.k8s\.io'
+    - 'admissionregistration\.k8s\.io'
+    - 'apiextensions\.k8s\.io'
+    - 'apiregistration\.k8s\.io'
+    - 'authentication\.k8s\.io'
+    - 'authorization\.k8s\.io'
+    - 'certificates\.k8s\.io'
+    - 'coordination\.k8s\.io'
+    - 'scheduling\.k8s\.io'
+    - 'storage\.k8s\.io'

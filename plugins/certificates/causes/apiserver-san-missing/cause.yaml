@@ -51,7 +51,7 @@ supports:
   - moderate: seen certificates.log.wrong-name
   - moderate: seen certificates.log.wrong-name within 1 minutes
 contradicts:
-  - moderate: seen network.log.ip-changed
+  - {if: seen kubeadm-certificate-of-other-node, weight: 5}
   - strong: certificate.names-complete[served:6443] is true and not certificates.operator-host exists
   - moderate: seen certificates.log.nat-name
   - strong: seen certificates.log.etcd-wrong-name
@@ -89,4 +89,4 @@ signatures:
     component: certificates
     health: degraded
     title: SAN mismatch in the certificate of a server other than the API server
-    pattern: '(?::10250|:4443|metrics|webhook|scrape|registry|pull image|:443/\S*\?timeout=)[^\n]*(?:x509: certificate is valid for|doesn.t contain any IP SANs)'
+    pattern: '(?::10250|:4443|metrics|webhook|scrape|registry|pull image|:443/\S*\?timeout=)[^\n]*(?:x509: certificate is valid for|doesn.t contain any IP SANs)|valid for ingress\.local,'

@@ -22,6 +22,7 @@ supports:
   - hint: seen certificates.log.etcd-client-refused
   - hint: seen certificates.log.etcd-client-refused within 1 minutes
 contradicts:
+  - {if: seen talos-config-ca-mismatch, weight: 5}
   - strong: certificate.signer[served:2379] is ok
   - moderate: seen time.log.drift
 prior: 0.2

@@ -36,7 +36,15 @@ signatures:
     component: certificates
     title: Bootstrap certificate has expired
     in: ['*']
-    pattern: ':22623/config/[^\n]*x509: certificate has expired|https://api-int\.[^\n]*x509: certificate has expired|ignition\[\d+\]:[^\n]*x509: certificate has expired|bootkube[^\n]*x509: certificate has expired|openshift-install[^\n]*certificate has expired|Bootstrap Ignition-Config Certificate \S+ expired at|Ignition-Config: \d+ certificates expired|ignition\[\d+\][^\n]*x509: certificate has expired'
+    pattern:
+      - ':22623/config/[^\n]*x509: certificate has expired'
+      - 'https://api-int\.[^\n]*x509: certificate has expired'
+      - 'ignition\[\d+\]:[^\n]*x509: certificate has expired'
+      - 'bootkube[^\n]*x509: certificate has expired'
+      - 'openshift-install[^\n]*certificate has expired'
+      - 'Bootstrap Ignition-Config Certificate \S+ expired at'
+      - 'Ignition-Config: \d+ certificates expired'
+      - 'ignition\[\d+\][^\n]*x509: certificate has expired'
 
   certificates.text.old-ignition:
     component: certificates

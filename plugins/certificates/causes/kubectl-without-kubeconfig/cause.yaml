@@ -56,10 +56,9 @@ sources:
 signatures:
   certificates.client.falls-back:
     component: certificates
-    health: degraded
     title: kubectl falls back to localhost:8080
     in: ['*']
-    pattern: 'connection to the server (?:localhost|127\.0\.0\.1):8080 was refused|[Gg]et \\*"?http://(?:localhost|127\.0\.0\.1):8080/|(?:^|\s)[Ee]rror: (?:[\w ]+: )*no configuration has been provided, try setting KUBERNETES_MASTER'
+    pattern: 'connection to the server (?:localhost|127\.0\.0\.1):8080 was refused|[Gg]et \\*"?http://(?:localhost|127\.0\.0\.1):8080/(?:api|openapi|version)|(?:^|\s)[Ee]rror: (?:[\w ]+: )*no configuration has been provided, try setting KUBERNETES_MASTER'
 
   certificates.client.unreadable:
     component: certificates

@@ -46,7 +46,9 @@ signatures:
     component: certificates
     title: Certificate was issued by a security product
     in: ['*']
-    pattern: '(?i)(?:issuer|^\s*i:|signed by|CN ?=)[^\n]{0,120}(?:zscaler|netskope|forti(?:net|gate)|palo ?alto|blue ?coat|sophos|kaspersky|avast|bitdefender|\beset\b|umbrella|forcepoint|mcafee|trellix|check ?point|cloudflare (?:for teams|gateway|zero)|untangle|barracuda|mitmproxy|charles proxy|fiddler|ssl[ -]?inspect|web ?shield)|x509: [^\n]{0,40}(?:zscaler|netskope|fortinet|sophos|kaspersky)'
+    pattern:
+      - '(?i)(?:issuer|^\s*i:|signed by|CN ?=)[^\n]{0,120}{term.tls-inspector}'
+      - '(?i)x509: [^\n]{0,40}(?:zscaler|netskope|fortinet|sophos|kaspersky)'
 
   certificates.text.inspector:
     component: certificates
@@ -54,3 +56,29 @@ signatures:
     title: The pasted text mentions a security product
     in: [host.units]
     pattern: '(?i)\b(?:zscaler|netskope|fortinet|fortigate|forticlient|globalprotect|umbrella|kaspersky|(?:tls|ssl|https) (?:inspection|interception|scanning))\b'
+
+terms:
+  tls-inspector:
+    - 'zscaler'
+    - 'netskope'
+    - 'forti(?:net|gate)'
+    - 'palo ?alto'
+    - 'blue ?coat'
+    - 'sophos'
+    - 'kaspersky'
+    - 'avast'
+    - 'bitdefender'
+    - '\beset\b'
+    - 'umbrella'
+    - 'forcepoint'
+    - 'mcafee'
+    - 'trellix'
+    - 'check ?point'
+    - 'cloudflare (?:for teams|gateway|zero)'
+    - 'untangle'
+    - 'barracuda'
+    - 'mitmproxy'
+    - 'charles proxy'
+    - 'fiddler'
+    - 'ssl[ -]?inspect'
+    - 'web ?shield'

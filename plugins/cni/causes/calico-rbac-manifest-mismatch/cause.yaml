@@ -42,12 +42,20 @@ signatures:
   cni.calico.forbidden:
     component: network
     title: Calico is denied access to required resources
-    pattern: 'connection is unauthorized: .{0,120}(?:is forbidden|cannot \w+ resource)|system:serviceaccount:[\w-]+:(?:calico[\w-]*|canal[\w-]*|tigera-operator)\\*["\'']? cannot (?P<verb>\w+)(?: resource)?|system:serviceaccount:[\w-]+:(?:calico[\w-]*|canal[\w-]*|tigera-operator).{0,120}is attempting to grant RBAC permissions not currently held|(?:projectcalico\.org|tigera\.io|caliconodestatuses|ipamconfigs|ipreservations|clusterinformations|blockaffinities)\S* .{0,80}is forbidden|(?:clusterinformations|ippools|felixconfigurations|bgpconfigurations|ipamblocks|globalnetworkpolicies|hostendpoints)\S*crd\.projectcalico\.org.{0,80}is forbidden'
+    pattern:
+      - 'connection is unauthorized: .{0,120}(?:is forbidden|cannot \w+ resource)'
+      - 'system:serviceaccount:[\w-]+:(?:calico[\w-]*|canal[\w-]*|tigera-operator)\\*["\'']? cannot (?P<verb>\w+)(?: resource)?'
+      - 'system:serviceaccount:[\w-]+:(?:calico[\w-]*|canal[\w-]*|tigera-operator).{0,120}is attempting to grant RBAC permissions not currently held'
+      - '(?:projectcalico\.org|tigera\.io|caliconodestatuses|ipamconfigs|ipreservations|clusterinformations|blockaffinities)\S* .{0,80}is forbidden'
+      - '(?:clusterinformations|ippools|felixconfigurations|bgpconfigurations|ipamblocks|globalnetworkpolicies|hostendpoints)\S*crd\.projectcalico\.org.{0,80}is forbidden'
 
   cni.calico.resource-unknown:
     component: network
     title: A Calico CRD is missing from the cluster
-    pattern: 'the server could not find the requested resource \((?:get|list|watch|post|put) \w+\.(?:crd\.projectcalico\.org|policy\.networking\.k8s\.io)|Failed to (?:list|watch) \*v\d?\S*.{0,80}crd\.projectcalico\.org.*(?:could not find|forbidden)|no matches for kind \\*\"(?:IPPool|IPAMConfig\w*|FelixConfiguration|BGPConfiguration|CalicoNodeStatus|IPReservation|BGPFilter|Tier|ClusterInformation)\\*\" in version \W+crd\.'
+    pattern:
+      - 'the server could not find the requested resource \((?:get|list|watch|post|put) \w+\.(?:crd\.projectcalico\.org|policy\.networking\.k8s\.io)'
+      - 'Failed to (?:list|watch) \*v\d?\S*.{0,80}crd\.projectcalico\.org.*(?:could not find|forbidden)'
+      - 'no matches for kind \\*\"(?:IPPool|IPAMConfig\w*|FelixConfiguration|BGPConfiguration|CalicoNodeStatus|IPReservation|BGPFilter|Tier|ClusterInformation)\\*\" in version \W+crd\.'
 
   cni.calico.plugin-forbidden:
     component: cni

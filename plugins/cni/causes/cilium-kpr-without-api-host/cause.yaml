@@ -60,4 +60,10 @@ signatures:
     component: network
     health: healthy
     title: Cilium replaces kube-proxy
-    pattern: (?i)kube-?proxy-?replacement["\']?\s*[=:]\s*["\']?(?:true|strict|enabled|partial|probe)|skip-phases[= ]\S*kube-proxy|(?:without|no|disabled?|deleted?|removed?|replac\w+|instead of) (?:the )?(?:ds/|daemonset )?kube-?proxy\b|kube-?proxy[- ](?:free|less)|(?:delete|patch) (?:-n kube-system )?(?:ds|daemonset)[ /]kube-proxy|kube-proxy disabled
+    pattern:
+      - '(?i)kube-?proxy-?replacement["\'']?\s*[=:]\s*["\'']?(?:true|strict|enabled|partial|probe)'
+      - '(?i)skip-phases[= ]\S*kube-proxy'
+      - '(?i)(?:without|no|disabled?|deleted?|removed?|replac\w+|instead of) (?:the )?(?:ds/|daemonset )?kube-?proxy\b'
+      - '(?i)kube-?proxy[- ](?:free|less)'
+      - '(?i)(?:delete|patch) (?:-n kube-system )?(?:ds|daemonset)[ /]kube-proxy'
+      - '(?i)kube-proxy disabled'

@@ -37,7 +37,15 @@ signatures:
     component: runtime
     title: CNI configuration was rejected
     in: [kubelet.journal*, runtime.journal, runtime.cri-info, cni.agent-log, workloads.events]
-    pattern: '[Ee]rror (?:loading|parsing) CNI config(?:uration)?(?: list)?(?: file)?|error parsing configuration(?: list)?: |(?:CNI|cni) config\S*(?: list)? \S+ has no (?:networks|plugins)|no plugins in list|[Ff]ailed to load CNI config(?: list)?(?: file)? (?P<file>/[^:\s]+)|invalid character .{0,40}(?:conflist|net\.d)|missing network name|[Ff]ailed to unmarshal (?:CNI|cni) conf'
+    pattern:
+      - '[Ee]rror (?:loading|parsing) CNI config(?:uration)?(?: list)?(?: file)?'
+      - 'error parsing configuration(?: list)?: '
+      - '(?:CNI|cni) config\S*(?: list)? \S+ has no (?:networks|plugins)'
+      - 'no plugins in list'
+      - '[Ff]ailed to load CNI config(?: list)?(?: file)? (?P<file>/[^:\s]+)'
+      - 'invalid character .{0,40}(?:conflist|net\.d)'
+      - 'missing network name'
+      - '[Ff]ailed to unmarshal (?:CNI|cni) conf'
 
   cni.log.parse:
     component: cni

@@ -91,5 +91,5 @@ signatures:
 
   cni.text.directory-empty:
     component: network
-    title: CNI configuration directory is empty
-    pattern: '(?i)(?:ls|cd|cat): (?:cannot access )?[''\"]?/etc/cni(?:/net\.d)?/?[''\"]?: No such file|/etc/cni(?:/net\.d)? (?:directory |folder )?(?:is |was )?(?:empty|missing)|(?:no (?:cni|network) (?:plugin|add-?on|provider)s? (?:is |was |has been |have been )?(?:yet )?(?:installed|deployed|present|applied)|(?:without|(?:have|did|do)(?: not|n''t) (?:yet )?install(?:ed)?|not (?:yet )?(?:installed|deployed)) (?:any |a |the )?(?:cni|pod network|network add-?on|network plugin))\b'
+    title: CNI configuration directory is missing
+    pattern: '(?i)(?:ls|cd|cat): (?:cannot access )?[''\"]?/etc/cni(?:/net\.d)?/?\*?[''\"]?: No such file'

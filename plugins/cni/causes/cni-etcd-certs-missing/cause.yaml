@@ -35,4 +35,10 @@ signatures:
     component: cni
     title: An etcd client certificate is missing
     in: ['*']
-    pattern: '[Cc]ould not initialize etcdv3 client: (?:open (?P<file>\S+?): |asn1|tls: )|open (?P<other>/\S*(?:calico|cni|flannel|cilium|etcd-secrets)\S*etcd\S*?): (?:no such file|permission denied)|(?:[Ff]ailed to create SubnetManager.*etcd|[Uu]nable to (?:setup|configure) (?:kvstore|etcd)).*(?:no such file|permission denied)|Error accessing the Calico datastore: open \S+ no such file|/calico/(?:certs|ssl)/\S+(?:: no such file|[^\n]*No such file)|No such file[^\n]*/etc/calico/(?:certs|ssl)/'
+    pattern:
+      - '[Cc]ould not initialize etcdv3 client: (?:open (?P<file>\S+?): |asn1|tls: )'
+      - 'open (?P<other>/\S*(?:calico|cni|flannel|cilium|etcd-secrets)\S*etcd\S*?): (?:no such file|permission denied)'
+      - '(?:[Ff]ailed to create SubnetManager.*etcd|[Uu]nable to (?:setup|configure) (?:kvstore|etcd)).*(?:no such file|permission denied)'
+      - 'Error accessing the Calico datastore: open \S+ no such file'
+      - '/calico/(?:certs|ssl)/\S+(?:: no such file|[^\n]*No such file)'
+      - 'No such file[^\n]*/etc/calico/(?:certs|ssl)/'

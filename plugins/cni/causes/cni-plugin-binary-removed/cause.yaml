@@ -50,7 +50,9 @@ signatures:
   cni.log.main-plugin-missing:
     component: runtime
     title: Network add-on's CNI binary is missing from /opt/cni/bin
-    pattern: '[Ff]ailed to find plugin \\*["\''](?P<plugin>calico|calico-ipam|flannel|cilium-cni|weave-net|weave-ipam|antrea|kube-ovn|aws-cni|multus|multus-shim|azure-vnet|canal|istio-cni|whereabouts)\\*["\''] in path \[[^\]]*/opt/cni/bin|type=\\*"bridge\\*" (?:name=\S+ )?failed \(add\): failed to find plugin \\*"bridge'
+    pattern:
+      - '[Ff]ailed to find plugin \\*["\''](?P<plugin>calico|calico-ipam|flannel|cilium-cni|weave-net|weave-ipam|antrea|kube-ovn|aws-cni|multus|multus-shim|azure-vnet|canal|istio-cni|whereabouts)\\*["\''] in path \[[^\]]*/opt/cni/bin'
+      - 'type=\\*"bridge\\*" (?:name=\S+ )?failed \(add\): failed to find plugin \\*"bridge'
 
   cni.log.plugin-missing-anywhere:
     component: runtime

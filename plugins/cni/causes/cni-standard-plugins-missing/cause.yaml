@@ -47,4 +47,6 @@ signatures:
   cni.log.standard-plugin-not-run:
     component: runtime
     title: Cannot execute a standard CNI plugin
-    pattern: '(?:stat|exec|fork/exec|lstat|open) (?P<path>/\S*/(?:cni/bin|cni)/(?:loopback|portmap|host-local|bandwidth|tuning|firewall|static|dhcp|sbr|vlan|ipvlan|macvlan|ptp|vrf|dummy|host-device)): (?:no such file or directory|permission denied|exec format error|input/output error)|exec: \\*["\'']/?(?:\S*/)?(?:loopback|portmap|host-local|bandwidth|tuning|firewall|static|dhcp|sbr|vlan|ipvlan|macvlan|ptp|vrf|dummy|host-device)\\*["\'']: (?:executable file not found|stat )'
+    pattern:
+      - '(?:stat|exec|fork/exec|lstat|open) (?P<path>/\S*/(?:cni/bin|cni)/(?:loopback|portmap|host-local|bandwidth|tuning|firewall|static|dhcp|sbr|vlan|ipvlan|macvlan|ptp|vrf|dummy|host-device)): (?:no such file or directory|permission denied|exec format error|input/output error)'
+      - 'exec: \\*["\'']/?(?:\S*/)?(?:loopback|portmap|host-local|bandwidth|tuning|firewall|static|dhcp|sbr|vlan|ipvlan|macvlan|ptp|vrf|dummy|host-device)\\*["\'']: (?:executable file not found|stat )'

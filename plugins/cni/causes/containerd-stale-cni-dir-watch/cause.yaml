@@ -105,4 +105,6 @@ signatures:
     component: network
     health: healthy
     title: Restarting the runtime resolved the issue
-    pattern: (?i)(?:restart(?:ed|ing)?|systemctl restart) (?:the )?(?:containerd|cri-?o|docker|container runtime)(?:\.service)?\b.{0,90}\b(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|disappear)|(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|until)\b.{0,60}\b(?:restart(?:ed|ing|)?|after a restart of|systemctl restart) (?:the )?(?:containerd|cri-?o|container runtime)\b
+    pattern:
+      - '(?i)(?:restart(?:ed|ing)?|systemctl restart) (?:the )?(?:containerd|cri-?o|docker|container runtime)(?:\.service)?\b.{0,90}\b(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|disappear)'
+      - '(?i)(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|until)\b.{0,60}\b(?:restart(?:ed|ing|)?|after a restart of|systemctl restart) (?:the )?(?:containerd|cri-?o|container runtime)\b'

@@ -40,12 +40,28 @@ signatures:
   cni.dual.cidr-mismatch:
     component: network
     title: CIDRs are set for only one IP family (IPv4 or IPv6)
-    pattern: '(?:expected|must be|requires?) .{0,40}(?:one|two|2|both).{0,30}(?:IPv4 and IPv6|IPv4 or IPv6|ip families|dual-?stack).{0,40}|(?:cluster|service|pod)-?[Cc](?:idr|IDR)s?.{0,60}(?:must share the same IP version|dual-?stack|of the same (?:ip )?family)|(?:failed to find|has no|no) (?:configured Calico pools|IPv6 (?:address|pool|pod ?CIDR|subnet)).{0,60}|node-cidr-mask-size-ipv6(?:$|[^ ]| [^i]| i[^n])|[Ff]ailed to request IPv6|Subnet: Invalid value: \\*\"\S+,\S+\\*\": couldn''t parse subnet|advertise.?address.{0,60}(?:does not match|family).{0,40}IPv[46]|(?:primary|secondary) (?:service|cluster).{0,30}(?:CIDR|range).{0,40}(?:family|required|missing)|IPv6 (?:is )?enabled but no IPv6|EnableIPv6.{0,60}(?:no|not)'
+    pattern:
+      - '(?:expected|must be|requires?) .{0,40}(?:one|two|2|both).{0,30}(?:IPv4 and IPv6|IPv4 or IPv6|ip families|dual-?stack).{0,40}'
+      - '(?:cluster|service|pod)-?[Cc](?:idr|IDR)s?.{0,60}(?:must share the same IP version|dual-?stack|of the same (?:ip )?family)'
+      - '(?:failed to find|has no|no) (?:configured Calico pools|IPv6 (?:address|pool|pod ?CIDR|subnet)).{0,60}'
+      - 'node-cidr-mask-size-ipv6(?:$|[^ ]| [^i]| i[^n])'
+      - '[Ff]ailed to request IPv6'
+      - 'Subnet: Invalid value: \\*\"\S+,\S+\\*\": couldn''t parse subnet'
+      - 'advertise.?address.{0,60}(?:does not match|family).{0,40}IPv[46]'
+      - '(?:primary|secondary) (?:service|cluster).{0,30}(?:CIDR|range).{0,40}(?:family|required|missing)'
+      - 'IPv6 (?:is )?enabled but no IPv6'
+      - 'EnableIPv6.{0,60}(?:no|not)'
 
   cni.dual.not-configured:
     component: network
     title: Cluster is single-stack
-    pattern: not configured for dual-stack services|ip[Ff]amil(?:y|ies).{0,80}not configured on (?:this )?cluster|ipfamily IPv[46] is not configured|dual-?stack .{0,40}(?:is )?not (?:enabled|configured|supported)|required IPv6 PodCIDR not available|may only be (?:used|set) (?:when|if).{0,30}(?:dual-?stack|IPv6DualStack)
+    pattern:
+      - 'not configured for dual-stack services'
+      - 'ip[Ff]amil(?:y|ies).{0,80}not configured on (?:this )?cluster'
+      - 'ipfamily IPv[46] is not configured'
+      - 'dual-?stack .{0,40}(?:is )?not (?:enabled|configured|supported)'
+      - 'required IPv6 PodCIDR not available'
+      - 'may only be (?:used|set) (?:when|if).{0,30}(?:dual-?stack|IPv6DualStack)'
 
   cni.text.dual-stack:
     component: network

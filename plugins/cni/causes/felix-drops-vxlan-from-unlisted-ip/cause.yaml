@@ -45,7 +45,11 @@ signatures:
     health: degraded
     title: Calico dropped VXLAN packets from unknown hosts
     in: [firewall.rules, cni.agent-log]
-    pattern: ^\[[1-9]\d*:\d+\] -A cali-INPUT .*VXLAN packets from non-(?:allowed|whitelisted) hosts|^\s*[1-9]\d*[KMG]?\s+\d+[KMG]?\s+DROP\s.*VXLAN packets from non-(?:allowed|whitelisted) hosts|packets [1-9]\d* bytes \d+ .*VXLAN packets from non-(?:allowed|whitelisted)|VXLAN packets from non-(?:allowed|whitelisted) hosts.*packets [1-9]\d* bytes
+    pattern:
+      - '^\[[1-9]\d*:\d+\] -A cali-INPUT .*VXLAN packets from non-(?:allowed|whitelisted) hosts'
+      - '^\s*[1-9]\d*[KMG]?\s+\d+[KMG]?\s+DROP\s.*VXLAN packets from non-(?:allowed|whitelisted) hosts'
+      - 'packets [1-9]\d* bytes \d+ .*VXLAN packets from non-(?:allowed|whitelisted)'
+      - 'VXLAN packets from non-(?:allowed|whitelisted) hosts.*packets [1-9]\d* bytes'
 
   firewall.calico.vxlan-dropped-often:
     component: firewall

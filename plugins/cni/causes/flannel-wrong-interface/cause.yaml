@@ -55,7 +55,7 @@ signatures:
   cni.flannel.nat-interface:
     component: cni
     title: Flannel uses a NAT network address
-    pattern: (?:Using interface with name \S+ and address|Defaulting external address to interface address \(?|external (?:IP|address)\S* |public-ip(?:-overwrite)?\\*"?\s*[:=]\s*\\*"?|"?PublicIP\\*"?:\s*\\*"?|vxlan id \d+ local |local )(?:\s*)(?P<addr>10\.0\.[2-9]\.15|172\.17\.0\.1|192\.168\.122\.1|169\.254\.\d+\.\d+)\b
+    pattern: '(?:Using interface with name \S+ and address|Defaulting external address to interface address \(?|external (?:IP|address)\S* |public-ip(?:-overwrite)?\\*"?\s*[:=]\s*\\*"?|"?PublicIP\\*"?:\s*\\*"?|local )\s*(?P<addr>10\.0\.[2-9]\.15|172\.17\.0\.1|192\.168\.122\.1|169\.254\.\d+\.\d+)\b'
 
   cni.text.flannel-iface:
     component: network

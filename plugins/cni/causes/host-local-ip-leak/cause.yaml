@@ -35,7 +35,14 @@ signatures:
   cni.log.range-used-up:
     component: runtime
     title: Pod IP range is exhausted
-    pattern: 'no IP addresses available in (?:range set|network)|[Ff]ailed to allocate for range \d+: no IP|no (?:more )?(?:free )?IPs? (?:addresses )?(?:available|left)|Failed to allocate (?:all requested )?(?:IP|addresses).{0,40}(?:no free|exhaust|range is full)|all (?:available )?IPs? (?:are )?(?:allocated|in use)|IPAM.{0,60}(?:range is full|no address|exhausted)|allocate IP failed: range is full'
+    pattern:
+      - 'no IP addresses available in (?:range set|network)'
+      - '[Ff]ailed to allocate for range \d+: no IP'
+      - 'no (?:more )?(?:free )?IPs? (?:addresses )?(?:available|left)'
+      - 'Failed to allocate (?:all requested )?(?:IP|addresses).{0,40}(?:no free|exhaust|range is full)'
+      - 'all (?:available )?IPs? (?:are )?(?:allocated|in use)'
+      - 'IPAM.{0,60}(?:range is full|no address|exhausted)'
+      - 'allocate IP failed: range is full'
 
   cni.text.host-local:
     component: cni

@@ -230,7 +230,8 @@ signatures:
     component: network
     health: healthy
     title: Another CNI plugin was installed previously
-    pattern: (?i)(?:previous(?:ly)?|earlier|before|formerly|used to|left ?over|left behind|remain(?:s|ing|ed)?|stale|old|switch(?:ed|ing)?|migrat\w+|replac\w+|uninstall\w*|delet\w+|remov\w+|chang\w+|mov\w+ from)\b[^="{]{0,60}\b(?:flannel|calico|weave(?:-?net)?|cilium|canal|kube-?router|antrea|crio-bridge|podman)\b|\b(?:flannel|calico|weave|cilium|canal)\b.{0,40}\b(?:was|had been|were) (?:previously |earlier |once )?(?:installed|used|removed|deleted)
+    pattern:
+      - '(?i)\b(?:flannel|calico|weave|cilium|canal)\b.{0,40}\b(?:was|had been|were) (?:previously |earlier |once )?(?:installed|used|removed|deleted)'
 
   cni.text.other-file:
     component: cni

@@ -43,4 +43,11 @@ signatures:
   cni.multus.no-definition:
     component: runtime
     title: NetworkAttachmentDefinition not found
-    pattern: 'cannot find (?:a |get )?network-attachment-definition|network-?attachment-?definitions?\.k8s\.cni\.cncf\.io \\*"(?P<name>[^"\\]+)\\*" not found|\bNoNetworkFound\b|no matches for kind \\*"NetworkAttachmentDefinition|[Cc]ould not find the requested resource.{0,60}network-attachment-definitions|failed to get (?:clusterNetwork|defaultNetworks?)\b[^\n]*(?:in namespace|GetDefaultNetworks)|[Gg]etDefaultNetDelegateCRD: failed to get network resource'
+    pattern:
+      - 'cannot find (?:a |get )?network-attachment-definition'
+      - 'network-?attachment-?definitions?\.k8s\.cni\.cncf\.io \\*"(?P<name>[^"\\]+)\\*" not found'
+      - '\bNoNetworkFound\b'
+      - 'no matches for kind \\*"NetworkAttachmentDefinition'
+      - '[Cc]ould not find the requested resource.{0,60}network-attachment-definitions'
+      - 'failed to get (?:clusterNetwork|defaultNetworks?)\b[^\n]*(?:in namespace|GetDefaultNetworks)'
+      - '[Gg]etDefaultNetDelegateCRD: failed to get network resource'

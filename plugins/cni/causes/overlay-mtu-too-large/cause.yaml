@@ -81,7 +81,13 @@ signatures:
     component: network
     health: degraded
     title: Large packets stall while small ones get through
-    pattern: '(?i)(?:small (?:packets?|requests?|responses?|payloads?)|ping)\b.{0,80}\b(?:ok|fine|work\w*|succe\w+|pass\w*)\b.{0,120}\b(?:large|big(?:ger)?|curl|https?|tls|hang\w*|stall\w*|time ?out)|(?:large|big(?:ger)?) (?:packets?|requests?|responses?|payloads?|files?|transfers?)\b.{0,80}\b(?:hang\w*|stall\w*|fail\w*|time ?out|timed out|drop\w*|stuck|never)|(?:-s|size) ?1[0-9]{3}\b.{0,40}(?:100% packet loss|fail|timeout)|(?:hang\w*|stall\w*|stuck)\b.{0,60}\bclient hello|(?:packets?|data|responses?|requests?|body|payloads?|pings?|messages?)\b.{0,60}\b(?:larger?|bigg?er|greater|more|over|above|exceed\w*)\b(?: than| in size)? ?(?:~|about )?1[0-9]{3} ?(?:bytes?|b)\b|\b(?:larger?|bigger|greater|more|over|exceed\w*)(?: than)? ?1[0-9]{3} ?bytes?\b.{0,60}(?:drop\w*|hang\w*|fail\w*|lost|blackhol\w*|data|packet|retransmi\w*)'
+    pattern:
+      - '(?i)(?:small (?:packets?|requests?|responses?|payloads?)|ping)\b.{0,80}\b(?:ok|fine|work\w*|succe\w+|pass\w*)\b.{0,120}\b(?:large|big(?:ger)?|curl|https?|tls|hang\w*|stall\w*|time ?out)'
+      - '(?i)(?:large|big(?:ger)?) (?:packets?|requests?|responses?|payloads?|files?|transfers?)\b.{0,80}\b(?:hang\w*|stall\w*|fail\w*|time ?out|timed out|drop\w*|stuck|never)'
+      - '(?i)(?:-s|size) ?1[0-9]{3}\b.{0,40}(?:100% packet loss|fail|timeout)'
+      - '(?i)(?:hang\w*|stall\w*|stuck)\b.{0,60}\bclient hello'
+      - '(?i)(?:packets?|data|responses?|requests?|body|payloads?|pings?|messages?)\b.{0,60}\b(?:larger?|bigg?er|greater|more|over|above|exceed\w*)\b(?: than| in size)? ?(?:~|about )?1[0-9]{3} ?(?:bytes?|b)\b'
+      - '(?i)\b(?:larger?|bigger|greater|more|over|exceed\w*)(?: than)? ?1[0-9]{3} ?bytes?\b.{0,60}(?:drop\w*|hang\w*|fail\w*|lost|blackhol\w*|data|packet|retransmi\w*)'
 
   cni.text.mtu:
     component: cni

@@ -34,7 +34,9 @@ signatures:
     health: degraded
     title: The pasted text says that two clusters share a pod CIDR
     in: [host.units]
-    pattern: '(?i)\b(?:both|two|other|another|second|neighbou?r\w*|old) (?:\w+ ){0,2}clusters?\b[^\n]{0,80}\b(?:same|identical|overlap\w*|shares?)\b[^\n]{0,40}\b(?:pod|cluster|cidr|range|subnet|network)|\b(?:same|identical|overlap\w*) (?:pod |cluster )?(?:cidr|range|subnet)s?\b[^\n]{0,60}\b(?:both|two|other|another|second) (?:\w+ )?clusters?'
+    pattern:
+      - '(?i)\b(?:both|two|other|another|second|neighbou?r\w*|old) (?:\w+ ){0,2}clusters?\b[^\n]{0,80}\b(?:same|identical|overlap\w*|shares?)\b[^\n]{0,40}\b(?:pod|cluster|cidr|range|subnet|network)'
+      - '(?i)\b(?:same|identical|overlap\w*) (?:pod |cluster )?(?:cidr|range|subnet)s?\b[^\n]{0,60}\b(?:both|two|other|another|second) (?:\w+ )?clusters?'
 
   cni.log.clustermesh-overlap:
     component: cni

@@ -47,4 +47,8 @@ signatures:
   cni.tigera.kind-missing:
     component: network
     title: The "Installation" resource type is not registered
-    pattern: 'no matches for kind \\*"(?P<kind>Installation|APIServer|Goldmane|Whisker|TigeraStatus|ImageSet)\\*" in version \\*"operator\.tigera\.io/v\d\w*|(?:the server )?(?:doesn.t have a resource type|[Cc]ould not find the requested resource).{0,60}(?:tigerastatus|installations?\.operator|operator\.tigera\.io)|installations\.operator\.tigera\.io\\*"? not found|crds? .{0,20}operator\.tigera\.io.{0,20}not found'
+    pattern:
+      - 'no matches for kind \\*"(?P<kind>Installation|APIServer|Goldmane|Whisker|TigeraStatus|ImageSet)\\*" in version \\*"operator\.tigera\.io/v\d\w*'
+      - '(?:the server )?(?:doesn.t have a resource type|[Cc]ould not find the requested resource).{0,60}(?:tigerastatus|installations?\.operator|operator\.tigera\.io)'
+      - 'installations\.operator\.tigera\.io\\*"? not found'
+      - 'crds? .{0,20}operator\.tigera\.io.{0,20}not found'

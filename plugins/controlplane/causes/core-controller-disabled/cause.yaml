@@ -25,7 +25,7 @@ facts:
   controller-manager.core-disabled:
     type: text
     from: [controller-manager.manifest]
-    pattern: '^ *- ["\x27]?(?P<value>--controllers=(?:\S*,)?-(?:endpointslice|garbage-?collector|namespace|cronjob|serviceaccount|persistentvolume-binder|root-ca-cert\w*-publisher|p\w+-protection|resourcequota|disruption)(?:-controller)?(?:,[\w,*-]+)?|--concurrent-(?:service-endpoint|gc|namespace|cron-job|resource-quota)-syncs=0)["\x27]?$'
+    pattern: '^ *- ["\x27]?(?P<value>--controllers=(?:\S*,)?-{term.core-controller}(?:-controller)?(?:,[\w,*-]+)?|--concurrent-(?:service-endpoint|gc|namespace|cron-job|resource-quota)-syncs=0)["\x27]?$'
 
 checks:
   controller-manager.core-controllers:
@@ -35,3 +35,16 @@ checks:
       - if: controller-manager.core-disabled exists
         failed: 'kube-controller-manager on {node} does not run a core controller: {controller-manager.core-disabled}'
     otherwise: {healthy: 'No core controller is excluded'}
+
+terms:
+  core-controller:
+    - 'endpointslice'
+    - 'garbage-?collector'
+    - 'namespace'
+    - 'cronjob'
+    - 'serviceaccount'
+    - 'persistentvolume-binder'
+    - 'root-ca-cert\w*-publisher'
+    - 'p\w+-protection'
+    - 'resourcequota'
+    - 'disruption'

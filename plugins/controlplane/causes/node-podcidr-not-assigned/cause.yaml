@@ -104,7 +104,22 @@ signatures:
   controller-manager.log.no-pod-cidr:
     component: controller-manager
     title: A node has no pod CIDR
-    pattern: '[Pp]od ?[Cc][Ii][Dd][Rr]s? (?:is )?not (?:yet )?(?:assigned|set|found|allocated)|[Ff]ailed to get pod CIDR from (?:the )?node spec|lack of PodCIDR|[Rr]equired IPv[46] (?:PodCIDR|pod CIDR|alloc(?:ation)? ?CIDR)[^\n]*not available|[Nn]o [Pp]od ?C[Ii][Dd][Rr]s? (?:is |was |found |assigned |available )?(?:for|to|on|in) node|(?:spec|Spec)\.[Pp]odCIDRs?[^\n]*(?:not set|empty|missing|nil)|has no (?:pod ?)?CIDR\b|not have (?:a )?pod ?CIDR|without (?:a )?pod ?CIDR|getting podcidr[^\n]*not|empty podCIDR|[Ww]aiting for[^\n]*pod ?CIDR|usePodCi?dr[^\n]*no podCi?dr|podCi?dr is set to be used|no podCi?dr for node'
+    pattern:
+      - '[Pp]od ?[Cc][Ii][Dd][Rr]s? (?:is )?not (?:yet )?(?:assigned|set|found|allocated)'
+      - '[Ff]ailed to get pod CIDR from (?:the )?node spec'
+      - 'lack of PodCIDR'
+      - '[Rr]equired IPv[46] (?:PodCIDR|pod CIDR|alloc(?:ation)? ?CIDR)[^\n]*not available'
+      - '[Nn]o [Pp]od ?C[Ii][Dd][Rr]s? (?:is |was |found |assigned |available )?(?:for|to|on|in) node'
+      - '(?:spec|Spec)\.[Pp]odCIDRs?[^\n]*(?:not set|empty|missing|nil)'
+      - 'has no (?:pod ?)?CIDR\b'
+      - 'not have (?:a )?pod ?CIDR'
+      - 'without (?:a )?pod ?CIDR'
+      - 'getting podcidr[^\n]*not'
+      - 'empty podCIDR'
+      - '[Ww]aiting for[^\n]*pod ?CIDR'
+      - 'usePodCi?dr[^\n]*no podCi?dr'
+      - 'podCi?dr is set to be used'
+      - 'no podCi?dr for node'
 
   controller-manager.log.pod-cidr:
     component: controller-manager

@@ -48,4 +48,16 @@ signatures:
     component: etcd
     title: k3s SQLite datastore is corrupted
     in: ['*']
-    pattern: '(?:error while (?:range|txn|list)|error in txn|[Cc]ompact failed|failed to (?:compact|record compact|delete revision)|failed to setup db|[Ff]ailed to ping (?:database )?connection|building kine|starting kine backend|\bk3s(?:\[\d+\])?: [^\n]*rpc error: code = Unknown)[^\n]*(?:database disk image is malformed|file is not a database)'
+    pattern: '{term.kine-operation}[^\n]*(?:database disk image is malformed|file is not a database)'
+
+terms:
+  kine-operation:
+    - 'error while (?:range|txn|list)'
+    - 'error in txn'
+    - '[Cc]ompact failed'
+    - 'failed to (?:compact|record compact|delete revision)'
+    - 'failed to setup db'
+    - '[Ff]ailed to ping (?:database )?connection'
+    - 'building kine'
+    - 'starting kine backend'
+    - '\bk3s(?:\[\d+\])?: [^\n]*rpc error: code = Unknown'

@@ -96,4 +96,6 @@ signatures:
     component: etcd
     title: Two of three control plane nodes are down
     in: [host.units]
-    pattern: '(?i)\b(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,120}\b(?:shut|switch|turn|power|took|stop|kill|lost|fail)\w*[^\n]{0,60}\b(?:two|2|another|second)\b|\b(?:two|2) (?:out )?of (?:the |my |our )?(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,60}\b(?:down|off|gone|dead|lost|failed)\b'
+    pattern:
+      - '(?i)\b(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,120}\b(?:shut|switch|turn|power|took|stop|kill|lost|fail)\w*[^\n]{0,60}\b(?:two|2|another|second)\b'
+      - '(?i)\b(?:two|2) (?:out )?of (?:the |my |our )?(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,60}\b(?:down|off|gone|dead|lost|failed)\b'

@@ -53,7 +53,10 @@ signatures:
     component: etcd
     title: k3s reports a datastore error
     in: ['*']
-    pattern: '(?:building kine|creating storage endpoint|starting kine backend|[Ff]ailed to create driver for \w+|[Ff]ailed to ping (?:database )?connection|Migration failed).*(?:dial |pq: |Error \d{4}|SQLSTATE|x509|tls|TLS|SSL|DSN|parse |connect|mysql|postgres|network|EOF)|invalid datastore endpoint|level=(?:fatal|error)[^\n]*(?:pq: |Error 1\d{3}\b|password authentication failed|dial tcp \S+:(?:3306|5432): )'
+    pattern:
+      - '(?:building kine|creating storage endpoint|starting kine backend|[Ff]ailed to create driver for \w+|[Ff]ailed to ping (?:database )?connection|Migration failed).*(?:dial |pq: |Error \d{4}|SQLSTATE|x509|tls|TLS|SSL|DSN|parse |connect|mysql|postgres|network|EOF)'
+      - 'invalid datastore endpoint'
+      - 'level=(?:fatal|error)[^\n]*(?:pq: |Error 1\d{3}\b|password authentication failed|dial tcp \S+:(?:3306|5432): )'
 
   etcd.log.kine-of-a-file:
     component: etcd

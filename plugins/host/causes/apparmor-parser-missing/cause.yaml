@@ -55,4 +55,9 @@ signatures:
     component: host
     title: AppArmor is enabled but apparmor_parser was not found
     in: ['*']
-    pattern: 'apparmor_parser[^\n]*(?:executable file not found|no such file|not found)|get apparmor_parser version|AppArmor enabled on system but the docker-default profile could not be loaded.*(?:not found|no such file)|(?:load|generate|check) (?:default )?apparmor (?:profile|spec)[^\n]*(?:apparmor_parser|executable file not found|no such file)|ensure default apparmor profile.*(?:not found|no such file)'
+    pattern:
+      - 'apparmor_parser[^\n]*(?:executable file not found|no such file|not found)'
+      - 'get apparmor_parser version'
+      - 'AppArmor enabled on system but the docker-default profile could not be loaded.*(?:not found|no such file)'
+      - '(?:load|generate|check) (?:default )?apparmor (?:profile|spec)[^\n]*(?:apparmor_parser|executable file not found|no such file)'
+      - 'ensure default apparmor profile.*(?:not found|no such file)'

@@ -35,4 +35,9 @@ signatures:
     component: host
     title: 'Runtime cannot signal containers: permission denied'
     in: ['*']
-    pattern: '[Uu]nable to signal init: permission denied|signaling init process caused \\*\"permission denied|send signal to pidfd: [Pp]ermission denied|unknown error after kill:[^\n]*permission denied|(?:KillContainer|KillPodSandbox|StopContainer|StopPodSandbox|failed to (?:kill|stop) container)[^\n]*(?:signal|kill)[^\n]*permission denied'
+    pattern:
+      - '[Uu]nable to signal init: permission denied'
+      - 'signaling init process caused \\*\"permission denied'
+      - 'send signal to pidfd: [Pp]ermission denied'
+      - 'unknown error after kill:[^\n]*permission denied'
+      - '(?:KillContainer|KillPodSandbox|StopContainer|StopPodSandbox|failed to (?:kill|stop) container)[^\n]*(?:signal|kill)[^\n]*permission denied'

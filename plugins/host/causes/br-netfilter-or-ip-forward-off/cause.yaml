@@ -58,4 +58,19 @@ signatures:
     component: host
     title: 'kubeadm: IP forwarding or bridge netfilter is off'
     in: ['*']
-    pattern: '/proc/sys/net/ipv[46]/\S*(?:ip_forward|forwarding) contents are not set to 1|bridge-nf-call-ip6?tables(?:\]?:?)? ?(?:does not exist| contents are not set to 1|: [Nn]o such file)|(?:ERROR|WARNING) FileContent--proc-sys-net-(?:bridge|ipv4|ipv6)|bridge-nf-call-ip6?tables\S*: [Nn]o such file|cannot (?:stat|open) /proc/sys/net/bridge|[Mm]issing br-netfilter module|unset sysctl br-nf-call|[Ff]ailed to check br_netfilter|reply from unexpected source: \S+#53, expected|br_netfilter[^\n]*(?:not loaded|is missing)|net\.ipv4\.ip_forward ?= ?0\b|net\.bridge\.bridge-nf-call-iptables ?= ?0\b|IPv4 forwarding is (?:disabled|off)|IP forwarding is (?:disabled|not enabled)|modprobe: FATAL: Module br_netfilter not found'
+    pattern:
+      - '/proc/sys/net/ipv[46]/\S*(?:ip_forward|forwarding) contents are not set to 1'
+      - 'bridge-nf-call-ip6?tables(?:\]?:?)? ?(?:does not exist| contents are not set to 1|: [Nn]o such file)'
+      - '(?:ERROR|WARNING) FileContent--proc-sys-net-(?:bridge|ipv4|ipv6)'
+      - 'bridge-nf-call-ip6?tables\S*: [Nn]o such file'
+      - 'cannot (?:stat|open) /proc/sys/net/bridge'
+      - '[Mm]issing br-netfilter module'
+      - 'unset sysctl br-nf-call'
+      - '[Ff]ailed to check br_netfilter'
+      - 'reply from unexpected source: \S+#53, expected'
+      - 'br_netfilter[^\n]*(?:not loaded|is missing)'
+      - 'net\.ipv4\.ip_forward ?= ?0\b'
+      - 'net\.bridge\.bridge-nf-call-iptables ?= ?0\b'
+      - 'IPv4 forwarding is (?:disabled|off)'
+      - 'IP forwarding is (?:disabled|not enabled)'
+      - 'modprobe: FATAL: Module br_netfilter not found'

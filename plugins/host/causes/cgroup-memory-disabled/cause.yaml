@@ -57,7 +57,22 @@ signatures:
     component: host
     title: Memory cgroup is missing
     in: ['*']
-    pattern: '(?:missing|failed to find) (?:required )?(?:cgroups?|subsystem)[^\n]*memory|CGROUPS_MEMORY:? +missing|CONFIG_MEMCG:? +(?:not set|missing)|memory controllers status: bad \(fail\)|[Ff]ailed to find memory cgroup|missing optional cgroups: .*memory|Cgroup subsystems? not mounted: \[memory\]|cgroup_disable=memory|memory cgroup[^\n]{0,40}(?:not (?:mounted|enabled|supported|available)|disabled)|cgroups: memory cgroup|open /sys/fs/cgroup/memory/memory\.\S+: no such file|^memory\s+\d+\s+\d+\s+0\s*$|[Yy]our kernel does not support (?:cgroup )?memory limit|[Ff]ailed to find cgroup memory|has some missing controllers: [^\n]*memory'
+    pattern:
+      - '(?:missing|failed to find) (?:required )?(?:cgroups?|subsystem)[^\n]*memory'
+      - 'CGROUPS_MEMORY:? +missing'
+      - 'CONFIG_MEMCG:? +(?:not set|missing)'
+      - 'memory controllers status: bad \(fail\)'
+      - '[Ff]ailed to find memory cgroup'
+      - 'missing optional cgroups: .*memory'
+      - 'Cgroup subsystems? not mounted: \[memory\]'
+      - 'cgroup_disable=memory'
+      - 'memory cgroup[^\n]{0,40}(?:not (?:mounted|enabled|supported|available)|disabled)'
+      - 'cgroups: memory cgroup'
+      - 'open /sys/fs/cgroup/memory/memory\.\S+: no such file'
+      - '^memory\s+\d+\s+\d+\s+0\s*$'
+      - '[Yy]our kernel does not support (?:cgroup )?memory limit'
+      - '[Ff]ailed to find cgroup memory'
+      - 'has some missing controllers: [^\n]*memory'
 
   host.log.cgroup-memory-cmdline:
     component: host

@@ -78,4 +78,9 @@ signatures:
     component: host
     title: Control plane process was OOM-killed
     in: ['*']
-    pattern: 'oom-kill:[^\n]*task=(?:etcd|kube-apiserver|kube-controller|kube-scheduler|kubelet|containerd|crio|dockerd)|(?:etcd|kube-apiserver|kube-controller\S*|kube-scheduler|kubelet|dockerd|containerd) invoked oom-killer|(?:kubelet|containerd|crio|docker)\.service: (?:A process of this unit has been killed by the OOM killer|Failed with result .oom-kill)|[Mm]emory cgroup out of memory: Kill(?:ed)? process \d+,? \((?:etcd|kube-apiserver|kube-controller|kube-scheduler)|(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)[^\n]*(?:\bOOMKilled|\boom-?kill(?:ed|ing)\b)'
+    pattern:
+      - 'oom-kill:[^\n]*task=(?:etcd|kube-apiserver|kube-controller|kube-scheduler|kubelet|containerd|crio|dockerd)'
+      - '(?:etcd|kube-apiserver|kube-controller\S*|kube-scheduler|kubelet|dockerd|containerd) invoked oom-killer'
+      - '(?:kubelet|containerd|crio|docker)\.service: (?:A process of this unit has been killed by the OOM killer|Failed with result .oom-kill)'
+      - '[Mm]emory cgroup out of memory: Kill(?:ed)? process \d+,? \((?:etcd|kube-apiserver|kube-controller|kube-scheduler)'
+      - '(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)[^\n]*(?:\bOOMKilled|\boom-?kill(?:ed|ing)\b)'

@@ -48,7 +48,9 @@ signatures:
     component: etcd
     title: Server exited because another server is unreachable
     in: ['*']
-    pattern: 'level=fatal msg=\\*"(?:starting kubernetes: )?(?:preparing server: )?(?:failed to (?:get CA certs|validate server configuration|bootstrap cluster data)[^\n]*)?(?:Get |https://)[^\n]*(?:/cacerts|/v1-k3s/server-bootstrap|/v1-rke2/server-bootstrap)[^\n]*(?:connection refused|no route to host|i/o timeout|deadline exceeded|Client\.Timeout|503)|level=fatal msg=\\*"[^\n]*failed to get CA certs: [^\n]*(?:connection refused|no route to host|i/o timeout|deadline exceeded|Client\.Timeout)'
+    pattern:
+      - 'level=fatal msg=\\*"(?:starting kubernetes: )?(?:preparing server: )?(?:failed to (?:get CA certs|validate server configuration|bootstrap cluster data)[^\n]*)?(?:Get |https://)[^\n]*(?:/cacerts|/v1-(?:k3s|rke2)/server-bootstrap)[^\n]*(?:{term.unreachable}|503)'
+      - 'level=fatal msg=\\*"[^\n]*failed to get CA certs: [^\n]*(?:connection refused|no route to host|i/o timeout|deadline exceeded|Client\.Timeout)'
 
   host.text.all-were-off:
     component: etcd

@@ -61,4 +61,7 @@ signatures:
     health: degraded
     title: The problem does not occur in another release of the distribution
     in: [host.units]
-    pattern: '(?i)(?:downgrad\w+|roll\w* back|revert\w*|went back|going back|upgrad\w+|updat\w+)[^\n]{0,40}\bv?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)\S*[^\n]{0,60}(?:fix|solve|help|work|resolve|well|fine)|(?:works?|worked|fine|ok) (?:with|on|in) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)|(?:broken|regression|fails?|stopped working) (?:since|with|in|after) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)'
+    pattern:
+      - '(?i)(?:downgrad\w+|roll\w* back|revert\w*|went back|going back|upgrad\w+|updat\w+)[^\n]{0,40}\bv?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)\S*[^\n]{0,60}(?:fix|solve|help|work|resolve|well|fine)'
+      - '(?i)(?:works?|worked|fine|ok) (?:with|on|in) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)'
+      - '(?i)(?:broken|regression|fails?|stopped working) (?:since|with|in|after) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)'

@@ -53,7 +53,18 @@ signatures:
     component: host
     title: Two nodes have the same identifier
     in: ['*']
-    pattern: 'peer names? collision|Multiple connections to \S+ added to \S+|cannot connect to ourself|received packet on \S+ with own address as source address|duplicate (?:machine[ -]?id|product[_ ]uuid|MAC address|system UUID)|(?:same|identical) (?:/etc/)?(?:machine[ -]?id|product_uuid|MAC)|(?:machine[ -]?ids?|product_uuids?|MAC addresse?s?|system ?UUIDs?)\b[^\n]{0,30}\b(?:(?:is|are|was|were) (?:all )?(?:the same|identical|equal|duplicated?)|not unique)|IP allocation was seeded by different peers|DAD: [^\n]*duplicate address|machine id [0-9a-f-]+ is not unique|hostname is not unique'
+    pattern:
+      - 'peer names? collision'
+      - 'Multiple connections to \S+ added to \S+'
+      - 'cannot connect to ourself'
+      - 'received packet on \S+ with own address as source address'
+      - 'duplicate (?:machine[ -]?id|product[_ ]uuid|MAC address|system UUID)'
+      - '(?:same|identical) (?:/etc/)?(?:machine[ -]?id|product_uuid|MAC)'
+      - '(?:machine[ -]?ids?|product_uuids?|MAC addresse?s?|system ?UUIDs?)\b[^\n]{0,30}\b(?:(?:is|are|was|were) (?:all )?(?:the same|identical|equal|duplicated?)|not unique)'
+      - 'IP allocation was seeded by different peers'
+      - 'DAD: [^\n]*duplicate address'
+      - 'machine id [0-9a-f-]+ is not unique'
+      - 'hostname is not unique'
 
   host.log.system-uuid:
     component: host

@@ -24,6 +24,7 @@ supports:
   - strong: seen host.log.read-only within 30 minutes
   - moderate: host.read-only-mount exists
 contradicts:
+  - {if: seen flexvolume-directory-read-only, weight: 5}
   - strong: host.read-only-mount does not exist
   - strong: seen kube-proxy.log.conntrack-refused
 prior: 0.2

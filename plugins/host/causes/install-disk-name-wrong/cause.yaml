@@ -30,4 +30,10 @@ signatures:
     component: host
     title: Install disk not found
     in: ['*']
-    pattern: 'specified install disk does not exist|no disks? (?:matched|found matching|matches)[^\n]*(?:selector|expression)|no disk found (?:with|for) (?:provided|the)|install(?:ation)? (?:disk|device) \S+ (?:not found|does not exist)|(?:disk|device) \\*"?/dev/\w+\\*"? (?:not found|does not exist|is not a block device)|(?:\[talos\]|installer|install sequence)[^\n]*(?:l?stat|open|[Oo]pening) \W?/dev/(?:sd|vd|xvd|nvme|mmcblk)\w+\W{0,2}:? [Nn]o such (?:file|device)'
+    pattern:
+      - 'specified install disk does not exist'
+      - 'no disks? (?:matched|found matching|matches)[^\n]*(?:selector|expression)'
+      - 'no disk found (?:with|for) (?:provided|the)'
+      - 'install(?:ation)? (?:disk|device) \S+ (?:not found|does not exist)'
+      - '(?:disk|device) \\*"?/dev/\w+\\*"? (?:not found|does not exist|is not a block device)'
+      - '(?:\[talos\]|installer|install sequence)[^\n]*(?:l?stat|open|[Oo]pening) \W?/dev/(?:sd|vd|xvd|nvme|mmcblk)\w+\W{0,2}:? [Nn]o such (?:file|device)'

@@ -42,7 +42,12 @@ signatures:
     component: host
     title: Kernel has no cgroup v2 device filter
     in: ['*']
-    pattern: 'bpf_prog_query\(BPF_CGROUP_DEVICE\) failed|BPF_PROG_ATTACH ?\(BPF_CGROUP_DEVICE|BPF_CGROUP_DEVICE\b.*(?:invalid argument|not permitted|not implemented|not supported)|setting cgroup config for procHooks process(?: caused)?: (?:load program|bpf_prog)|cgroupv?2[^\n]*(?:can''t load|failed to load|load) (?:BPF|bpf|eBPF) (?:device )?(?:filter )?program'
+    pattern:
+      - 'bpf_prog_query\(BPF_CGROUP_DEVICE\) failed'
+      - 'BPF_PROG_ATTACH ?\(BPF_CGROUP_DEVICE'
+      - 'BPF_CGROUP_DEVICE\b.*(?:invalid argument|not permitted|not implemented|not supported)'
+      - 'setting cgroup config for procHooks process(?: caused)?: (?:load program|bpf_prog)'
+      - 'cgroupv?2[^\n]*(?:can''t load|failed to load|load) (?:BPF|bpf|eBPF) (?:device )?(?:filter )?program'
 
   host.log.cgroup2-host:
     component: host

@@ -45,7 +45,10 @@ signatures:
     health: degraded
     title: The problem does not occur with a different kernel
     in: [host.units]
-    pattern: '(?i)(?:downgrad\w+|revert\w*|roll\w* back|boot\w*|switch\w*|going back|went back)[^\n]{0,40}\bkernel\b[^\n]{0,80}(?:fix|solve|help|work|gone|well|fine|resolve)|\b(?:old|older|previous) kernel\b[^\n]{0,40}(?:works|fixes|fixed|is fine|is well|solves)|(?:since|after) (?:the |a |an )?(?:latest |last |new )?kernel (?:update|upgrade)'
+    pattern:
+      - '(?i)(?:downgrad\w+|revert\w*|roll\w* back|boot\w*|switch\w*|going back|went back)[^\n]{0,40}\bkernel\b[^\n]{0,80}(?:fix|solve|help|work|gone|well|fine|resolve)'
+      - '(?i)\b(?:old|older|previous) kernel\b[^\n]{0,40}(?:works|fixes|fixed|is fine|is well|solves)'
+      - '(?i)(?:since|after) (?:the |a |an )?(?:latest |last |new )?kernel (?:update|upgrade)'
 
   host.text.older-is-well:
     component: host

@@ -34,4 +34,22 @@ signatures:
     component: host
     title: minikube VM network error
     in: ['*']
-    pattern: 'ensuring active networks|starting (?:KVM )?network \S+: |(?:creating|starting|[Ee]rror creating) (?:the )?(?:private |KVM |libvirt )?network\b[^\n]*virError|[Nn]etwork not found: no network with matching name|network \x27\S+\x27 is not active|host-only cidr conflicts|host-only adapter we just created is not visible|multiple host-only adapters with the same IP|INTNET_FLT_IF_NOT_FOUND|Error setting up host only network|Machine didn.t return an IP after|error from vmnet\.framework|IP address never found in dhcp leases|no External vswitch found|precreate: vswitch|/var/run/socket_vmnet\\*": |create host timed out in|Failed to start host: provision: IP not found'
+    pattern:
+      - 'ensuring active networks'
+      - 'starting (?:KVM )?network \S+: '
+      - '(?:creating|starting|[Ee]rror creating) (?:the )?(?:private |KVM |libvirt )?network\b[^\n]*virError'
+      - '[Nn]etwork not found: no network with matching name'
+      - 'network \x27\S+\x27 is not active'
+      - 'host-only cidr conflicts'
+      - 'host-only adapter we just created is not visible'
+      - 'multiple host-only adapters with the same IP'
+      - 'INTNET_FLT_IF_NOT_FOUND'
+      - 'Error setting up host only network'
+      - 'Machine didn.t return an IP after'
+      - 'error from vmnet\.framework'
+      - 'IP address never found in dhcp leases'
+      - 'no External vswitch found'
+      - 'precreate: vswitch'
+      - '/var/run/socket_vmnet\\*": '
+      - 'create host timed out in'
+      - 'Failed to start host: provision: IP not found'

@@ -54,7 +54,13 @@ signatures:
     component: host
     title: Overlay mount failed
     in: ['*']
-    pattern: 'mkdir \S*/overlay2?/\S*-init/merged\S*: invalid argument|failed to mount \S*/(?:containerd|docker|rke2|k3s)\S*tmpmounts\S*: (?:invalid argument|no such device)|mounting type:\"overlay\"[^\n]*(?:invalid argument|no such device)|mount source: \\*\"overlay\\*\"[^\n]*(?:invalid argument|no such device)|error creating overlay mount to[^\n]*(?:invalid argument|no such device|too many levels)|fstype: overlay[^\n]*err: (?:invalid argument|no such device)'
+    pattern:
+      - 'mkdir \S*/overlay2?/\S*-init/merged\S*: invalid argument'
+      - 'failed to mount \S*/(?:containerd|docker|rke2|k3s)\S*tmpmounts\S*: (?:invalid argument|no such device)'
+      - 'mounting type:\"overlay\"[^\n]*(?:invalid argument|no such device)'
+      - 'mount source: \\*\"overlay\\*\"[^\n]*(?:invalid argument|no such device)'
+      - 'error creating overlay mount to[^\n]*(?:invalid argument|no such device|too many levels)'
+      - 'fstype: overlay[^\n]*err: (?:invalid argument|no such device)'
 
   host.log.overlay-poorer:
     component: host
@@ -67,7 +73,22 @@ signatures:
     component: host
     title: overlayfs is not supported on this file system
     in: ['*']
-    pattern: 'overlayfs: (?:filesystem on ''?[^'']*''? not supported|upper fs (?:needs|is missing|missing)|missing (?:required )?features|[Ff]ailed to clone upperpath)|not supported as upperdir|''overlay'' (?:is )?not supported over|not supported over (?:zfs|xfs|overlayfs|btrfs|extfs|nfs|<unknown>)|backing file ?system is unsupported for this graph driver|driver not supported: overlay|snapshotter not loaded: overlayfs|[Ff]ailed to find snapshotter \\*\"overlayfs|kernel does not support overlay|overlayfs is not supported|[Ff]ailed to convert whiteout file[^\n]*(?:not (?:permitted|supported))|[Ff]ailed to mount overlay: (?:invalid argument|no such device)|[Cc]ould not use snapshotter overlayfs|modprobe overlay[^\n]*(?:not found|failed)|overlayfs\\*" snapshotter cannot be enabled'
+    pattern:
+      - 'overlayfs: (?:filesystem on ''?[^'']*''? not supported|upper fs (?:needs|is missing|missing)|missing (?:required )?features|[Ff]ailed to clone upperpath)'
+      - 'not supported as upperdir'
+      - '''overlay'' (?:is )?not supported over'
+      - 'not supported over (?:zfs|xfs|overlayfs|btrfs|extfs|nfs|<unknown>)'
+      - 'backing file ?system is unsupported for this graph driver'
+      - 'driver not supported: overlay'
+      - 'snapshotter not loaded: overlayfs'
+      - '[Ff]ailed to find snapshotter \\*\"overlayfs'
+      - 'kernel does not support overlay'
+      - 'overlayfs is not supported'
+      - '[Ff]ailed to convert whiteout file[^\n]*(?:not (?:permitted|supported))'
+      - '[Ff]ailed to mount overlay: (?:invalid argument|no such device)'
+      - '[Cc]ould not use snapshotter overlayfs'
+      - 'modprobe overlay[^\n]*(?:not found|failed)'
+      - 'overlayfs\\*" snapshotter cannot be enabled'
 
   host.log.unusual-file-system:
     component: host

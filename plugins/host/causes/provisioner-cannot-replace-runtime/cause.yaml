@@ -31,4 +31,13 @@ signatures:
     component: host
     title: Runtime packages conflict
     in: ['*']
-    pattern: 'package (?:containerd\.io|docker-ce|runc|podman|cri-o)\S* (?:from \S+ )?(?:conflicts with|obsoletes) (?:runc|containerd|docker|podman|buildah)|problem with installed package (?:podman|buildah|runc|containerd|docker)|containerd\.io : (?:Conflicts|Breaks): (?:containerd|runc)|trying to overwrite \S*/(?:containerd|runc|ctr)\S*, which is also in package|(?:Switching|[Cc]hang\w+|[Mm]igrat\w+) (?:the )?container (?:engine|manager|runtime)[^\n]{0,40}(?:not supported|is not possible|refus|fail)|/(?:containerd\S*|runc|dockerd|crio)\W{0,3}: [Tt]ext file busy|[Tt]ext file busy\W{0,5}\S*/(?:containerd|runc|dockerd|crio)|docker-ce : Depends: containerd\.io[^\n]*not going to be installed|containerd\.io[^\n]* is needed by \(installed\) docker-ce'
+    pattern:
+      - 'package (?:containerd\.io|docker-ce|runc|podman|cri-o)\S* (?:from \S+ )?(?:conflicts with|obsoletes) (?:runc|containerd|docker|podman|buildah)'
+      - 'problem with installed package (?:podman|buildah|runc|containerd|docker)'
+      - 'containerd\.io : (?:Conflicts|Breaks): (?:containerd|runc)'
+      - 'trying to overwrite \S*/(?:containerd|runc|ctr)\S*, which is also in package'
+      - '(?:Switching|[Cc]hang\w+|[Mm]igrat\w+) (?:the )?container (?:engine|manager|runtime)[^\n]{0,40}(?:not supported|is not possible|refus|fail)'
+      - '/(?:containerd\S*|runc|dockerd|crio)\W{0,3}: [Tt]ext file busy'
+      - '[Tt]ext file busy\W{0,5}\S*/(?:containerd|runc|dockerd|crio)'
+      - 'docker-ce : Depends: containerd\.io[^\n]*not going to be installed'
+      - 'containerd\.io[^\n]* is needed by \(installed\) docker-ce'

@@ -43,4 +43,17 @@ signatures:
     component: host
     title: Installer SSH connection failed
     in: ['*']
-    pattern: 'UNREACHABLE! => |[Ff]ailed to connect to the host via ssh|[Ff]ailed to dial ssh using address|[Cc]an\''?t (?:establish dialer connection|retrieve Docker Info)[^\n]*ssh|ssh: handshake failed: |ssh: unable to authenticate|[Ff]ailed to get SSH session|[Uu]nable to connect to \S+ over ssh|Permission denied \((?:publickey|password|keyboard-interactive)[^)]*\)|Missing sudo password|Timeout \(\d+s\) waiting for privilege escalation prompt|sudo: a (?:terminal|password) is required|dial tcp \S+:22: '
+    pattern:
+      - 'UNREACHABLE! => '
+      - '[Ff]ailed to connect to the host via ssh'
+      - '[Ff]ailed to dial ssh using address'
+      - '[Cc]an\''?t (?:establish dialer connection|retrieve Docker Info)[^\n]*ssh'
+      - 'ssh: handshake failed: '
+      - 'ssh: unable to authenticate'
+      - '[Ff]ailed to get SSH session'
+      - '[Uu]nable to connect to \S+ over ssh'
+      - 'Permission denied \((?:publickey|password|keyboard-interactive)[^)]*\)'
+      - 'Missing sudo password'
+      - 'Timeout \(\d+s\) waiting for privilege escalation prompt'
+      - 'sudo: a (?:terminal|password) is required'
+      - 'dial tcp \S+:22: '

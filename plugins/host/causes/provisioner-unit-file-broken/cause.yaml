@@ -31,4 +31,8 @@ signatures:
     component: host
     title: systemd rejected a unit file
     in: ['*']
-    pattern: '[\w@.-]+\.(?:service|socket|mount):? (?:has a bad unit file setting|[^\n]{0,40}(?:Service has no ExecStart=|lacks both ExecStart=|Service has more than one ExecStart=)|is not loaded properly)|Unit [\w@.-]+\.\w+ (?:is not loaded properly|has a bad unit file setting)|/[\w@.-]+\.(?:service|conf):\d+: (?:Assignment outside of section|Missing \x27=\x27|Executable path is not absolute|Neither a valid executable name|Unbalanced quoting|Failed to parse|Invalid escape|Unknown section)|Unbalanced quoting, ignoring'
+    pattern:
+      - '[\w@.-]+\.(?:service|socket|mount):? (?:has a bad unit file setting|[^\n]{0,40}(?:Service has no ExecStart=|lacks both ExecStart=|Service has more than one ExecStart=)|is not loaded properly)'
+      - 'Unit [\w@.-]+\.\w+ (?:is not loaded properly|has a bad unit file setting)'
+      - '/[\w@.-]+\.(?:service|conf):\d+: (?:Assignment outside of section|Missing \x27=\x27|Executable path is not absolute|Neither a valid executable name|Unbalanced quoting|Failed to parse|Invalid escape|Unknown section)'
+      - 'Unbalanced quoting, ignoring'

@@ -45,4 +45,9 @@ signatures:
     component: host
     title: CNI installer is denied write access to the node
     in: ['*']
-    pattern: '(?:/host)?/(?:opt/cni/bin|etc/cni/net\.d|opt/cni)\b[^\n]*[Pp]ermission denied|(?:/host)?/(?:opt/cni/bin|etc/cni/net\.d)[^\n]{0,40}(?:non-writeable|is not writ(?:e)?able)|disabled selinux on your host|(?:cp|mv|install|touch|mkdir): (?:cannot|can''t)[^\n]*/host/\S*[^\n]{0,20}[Pp]ermission denied|[Ff]ailed to mv files\. +This may be caused by selinux'
+    pattern:
+      - '(?:/host)?/(?:opt/cni/bin|etc/cni/net\.d|opt/cni)\b[^\n]*[Pp]ermission denied'
+      - '(?:/host)?/(?:opt/cni/bin|etc/cni/net\.d)[^\n]{0,40}(?:non-writeable|is not writ(?:e)?able)'
+      - 'disabled selinux on your host'
+      - '(?:cp|mv|install|touch|mkdir): (?:cannot|can''t)[^\n]*/host/\S*[^\n]{0,20}[Pp]ermission denied'
+      - '[Ff]ailed to mv files\. +This may be caused by selinux'

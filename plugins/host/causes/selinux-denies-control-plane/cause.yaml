@@ -48,7 +48,11 @@ signatures:
     component: host
     title: SELinux blocked the control plane or kubelet from accessing a file
     in: ['*']
-    pattern: 'avc: +denied [^\n]*(?:comm=\"(?:etcd|kube-[^\"]*|kubelet|kubeadm|kubectl|\(kubelet\)|containerd[^\"]*|\(ntainerd\)|crio|conmon[^\"]*|runc[^\"]*|dockerd|pause)\"|name=\"(?:etcd|\.touch|member|pki|manifests|kubernetes|ca\.crt|kubelet|kubelet\.conf|containerd[^\"]*|config\.toml|crio)\"|path=\"/(?:etc/kubernetes|var/lib/(?:etcd|kubelet|containerd|containers|docker)|usr/(?:local/)?bin/(?:kube|containerd|crio|runc))[^\"]*\")|SELinux is preventing \S*(?:kube|etcd|containerd|crio|runc|dockerd|conmon)'
+    pattern:
+      - 'avc: +denied [^\n]*comm=\"(?:etcd|kube-[^\"]*|kubelet|kubeadm|kubectl|\(kubelet\)|containerd[^\"]*|\(ntainerd\)|crio|conmon[^\"]*|runc[^\"]*|dockerd|pause)\"'
+      - 'avc: +denied [^\n]*name=\"(?:etcd|\.touch|member|pki|manifests|kubernetes|ca\.crt|kubelet|kubelet\.conf|containerd[^\"]*|config\.toml|crio)\"'
+      - 'avc: +denied [^\n]*path=\"/(?:etc/kubernetes|var/lib/(?:etcd|kubelet|containerd|containers|docker)|usr/(?:local/)?bin/(?:kube|containerd|crio|runc))[^\"]*\"'
+      - 'SELinux is preventing \S*(?:kube|etcd|containerd|crio|runc|dockerd|conmon)'
 
   host.log.control-plane-file-denied:
     component: host

@@ -32,7 +32,12 @@ signatures:
     component: host
     title: SD card or USB drive returns errors
     in: ['*']
-    pattern: 'mmc\d: (?:error -\d+|[Tt]imeout waiting for|Card stuck|card [0-9a-f]+ removed|cache flush error|tried to HW reset|Internal clock never|req failed)|mmcblk\d\w*: (?:error -?\d+|unable to|recovery failed|timed out)|(?:I/O error,? (?:on )?dev(?:ice)? |EXT4-fs error \(device |JBD2: [^\n]*)mmcblk|uas_eh_abort_handler|Buffer I/O error on dev mmcblk'
+    pattern:
+      - 'mmc\d: (?:error -\d+|[Tt]imeout waiting for|Card stuck|card [0-9a-f]+ removed|cache flush error|tried to HW reset|Internal clock never|req failed)'
+      - 'mmcblk\d\w*: (?:error -?\d+|unable to|recovery failed|timed out)'
+      - '(?:I/O error,? (?:on )?dev(?:ice)? |EXT4-fs error \(device |JBD2: [^\n]*)mmcblk'
+      - 'uas_eh_abort_handler'
+      - 'Buffer I/O error on dev mmcblk'
 
   host.text.card-replaced:
     component: host

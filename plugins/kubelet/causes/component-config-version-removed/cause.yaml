@@ -41,4 +41,20 @@ signatures:
     component: kubelet
     title: A config file has an unknown apiVersion
     in: ['*']
-    pattern: 'no kind \\*"(?P<kind>(?:KubeScheduler|KubeProxy|KubeControllerManager|Admission|EgressSelector|Tracing|Authentication|Authorization|ResourceQuota|PodSecurity|ImagePolicy|WebhookAdmission|CredentialProvider)Configuration|CredentialProviderConfig|Policy)\\*" is registered for version \\*"(?P<api>[^"\\]+)\\*"'
+    pattern: 'no kind \\*"(?P<kind>{term.component-with-config}Configuration|CredentialProviderConfig|Policy)\\*" is registered for version \\*"(?P<api>[^"\\]+)\\*"'
+
+terms:
+  component-with-config:
+    - 'KubeScheduler'
+    - 'KubeProxy'
+    - 'KubeControllerManager'
+    - 'Admission'
+    - 'EgressSelector'
+    - 'Tracing'
+    - 'Authentication'
+    - 'Authorization'
+    - 'ResourceQuota'
+    - 'PodSecurity'
+    - 'ImagePolicy'
+    - 'WebhookAdmission'
+    - 'CredentialProvider'

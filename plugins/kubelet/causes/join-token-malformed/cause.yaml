@@ -38,4 +38,15 @@ signatures:
     component: kubelet
     title: Invalid token format
     in: ['*']
-    pattern: 'invalid token format|discovery\.bootstrapToken\.token: |invalid token CA hash length|token must not be empty|failed to normalize (?:server )?token|(?:bootstrap )?token \[?\\*"[^"\n]*\\*"\]? (?:was|is) not of (?:the )?form|bootstrap token[^\n]{0,80}is invalid|failed to decode (?:join )?token|Connection failed\. Invalid token|token file \\*"[^"\n]+" is empty|(?:join|bootstrap) token[^\n]{0,60}(?:illegal base64|gzip: invalid|flate: corrupt|unexpected EOF)'
+    pattern:
+      - 'invalid token format'
+      - 'discovery\.bootstrapToken\.token: '
+      - 'invalid token CA hash length'
+      - 'token must not be empty'
+      - 'failed to normalize (?:server )?token'
+      - '(?:bootstrap )?token \[?\\*"[^"\n]*\\*"\]? (?:was|is) not of (?:the )?form'
+      - 'bootstrap token[^\n]{0,80}is invalid'
+      - 'failed to decode (?:join )?token'
+      - 'Connection failed\. Invalid token'
+      - 'token file \\*"[^"\n]+" is empty'
+      - '(?:join|bootstrap) token[^\n]{0,60}(?:illegal base64|gzip: invalid|flate: corrupt|unexpected EOF)'

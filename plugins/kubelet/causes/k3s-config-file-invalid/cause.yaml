@@ -44,4 +44,7 @@ signatures:
     component: kubelet
     title: k3s or RKE2 cannot read its configuration
     in: ['*']
-    pattern: 'level=fatal msg=\\*"(?:[^"\n]{0,160}: )?(?:(?P<words>yaml: [^"\n]*)|error (?:unmarshaling|converting) |flag provided but not defined: -|read /etc/rancher/\S+: is a directory|failed to (?:read|parse|load) (?:config|registries|/etc/rancher))|level=fatal[^\n]*/etc/rancher/\w+/(?:config|registries)\S*\.ya?ml|(?:/etc/rancher/\w+/config\S*|registries)\.ya?ml[^\n]*(?:yaml: (?:line \d+|unmarshal errors)|did not find expected|mapping values are not allowed)'
+    pattern:
+      - 'level=fatal msg=\\*"(?:[^"\n]{0,160}: )?(?:(?P<words>yaml: [^"\n]*)|error (?:unmarshaling|converting) |flag provided but not defined: -|read /etc/rancher/\S+: is a directory|failed to (?:read|parse|load) (?:config|registries|/etc/rancher))'
+      - 'level=fatal[^\n]*/etc/rancher/\w+/(?:config|registries)\S*\.ya?ml'
+      - '(?:/etc/rancher/\w+/config\S*|registries)\.ya?ml[^\n]*(?:yaml: (?:line \d+|unmarshal errors)|did not find expected|mapping values are not allowed)'

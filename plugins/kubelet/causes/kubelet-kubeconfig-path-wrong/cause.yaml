@@ -30,4 +30,8 @@ signatures:
     component: kubelet
     title: The kubeconfig is a directory or does not exist
     in: ['*']
-    pattern: '(?:kubeconfig|error loading config file)[^\n]*(?:read (?P<file>/\S+?): is a directory)|invalid kubeconfig: (?:stat|open) (?P<other>\S+?): no such file|[Uu]nable to (?:load|read) (?:existing )?(?:bootstrap )?(?:client )?(?:kubeconfig|config) from \\*"?(?P<third>\S+?)\\*"?: [^\n]*(?:is a directory)|[Cc]ould not load kubeconfig file \S+ [^\n]*(?:is a directory|no such file)'
+    pattern:
+      - '(?:kubeconfig|error loading config file)[^\n]*(?:read (?P<file>/\S+?): is a directory)'
+      - 'invalid kubeconfig: (?:stat|open) (?P<other>\S+?): no such file'
+      - '[Uu]nable to (?:load|read) (?:existing )?(?:bootstrap )?(?:client )?(?:kubeconfig|config) from \\*"?(?P<third>\S+?)\\*"?: [^\n]*(?:is a directory)'
+      - '[Cc]ould not load kubeconfig file \S+ [^\n]*(?:is a directory|no such file)'

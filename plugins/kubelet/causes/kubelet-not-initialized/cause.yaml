@@ -100,7 +100,11 @@ signatures:
     component: kubelet
     title: The kubelet could not read its config (truncated log line)
     in: [kubelet.journal*, apiserver.log]
-    pattern: '(?i)failed to read kubelet config file[ \\]*"/?[^\s"\\]*(?:…|\.{3}|>)?\s*$|failed to load kubelet config file(?:, path:)? \S*{path.kubelet-config}, e(?:r(?:r(?:o(?:r(?: f\w*)?)?)?)?)?(?:…|\.{3}|>)?\s*$|failed to load kubelet config file \S*{path.kubelet-config}, er\d|open {path.kubelet}/c[\w.]*(?:…|\.{3}|>)\s*$'
+    pattern:
+      - '(?i)failed to read kubelet config file[ \\]*"/?[^\s"\\]*(?:…|\.{3}|>)?\s*$'
+      - '(?i)failed to load kubelet config file(?:, path:)? \S*{path.kubelet-config}, e(?:r(?:r(?:o(?:r(?: f\w*)?)?)?)?)?(?:…|\.{3}|>)?\s*$'
+      - '(?i)failed to load kubelet config file \S*{path.kubelet-config}, er\d'
+      - '(?i)open {path.kubelet}/c[\w.]*(?:…|\.{3}|>)\s*$'
 
   kubelet.log.ends-with-traces:
     component: kubelet

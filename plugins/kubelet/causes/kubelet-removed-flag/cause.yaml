@@ -57,7 +57,7 @@ signatures:
     component: kubelet
     title: A removed kubelet flag is in use
     in: [kubelet.journal*, apiserver.log]
-    pattern: 'unknown flag: (?P<flag>--(?:network-plugin|network-plugin-mtu|cni-conf-dir|cni-bin-dir|cni-cache-dir|container-runtime|docker|docker-endpoint|docker-root|docker-only|image-pull-progress-deadline|pod-infra-container-image|experimental-[a-z-]+|dynamic-config-dir|register-schedulable|non-masquerade-cidr|seccomp-profile-root|cadvisor-port|allow-privileged|bootstrap-checkpoint-path|chaos-chance|really-crash-for-testing|enable-cadvisor-json-endpoints|redirect-container-streaming|keep-terminated-pod-volumes|iptables-masquerade-bit|iptables-drop-bit|add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold|azure-container-registry-config|exit-on-lock-contention|lock-file|master-service-namespace|runonce|require-kubeconfig|api-servers|enable-custom-metrics|containerized))\b'
+    pattern: 'unknown flag: (?P<flag>--{term.removed-kubelet-flag})\b'
 
   static-pods.log.server-named:
     component: static-pods
@@ -65,3 +65,53 @@ signatures:
     title: The output mentions a control plane component
     in: [kubelet.installed]
     pattern: \bkube-(?:scheduler|controller-manager|apiserver)\b
+
+terms:
+  removed-kubelet-flag:
+    - 'network-plugin'
+    - 'network-plugin-mtu'
+    - 'cni-conf-dir'
+    - 'cni-bin-dir'
+    - 'cni-cache-dir'
+    - 'container-runtime'
+    - 'docker'
+    - 'docker-endpoint'
+    - 'docker-root'
+    - 'docker-only'
+    - 'image-pull-progress-deadline'
+    - 'pod-infra-container-image'
+    - 'experimental-[a-z-]+'
+    - 'dynamic-config-dir'
+    - 'register-schedulable'
+    - 'non-masquerade-cidr'
+    - 'seccomp-profile-root'
+    - 'cadvisor-port'
+    - 'allow-privileged'
+    - 'bootstrap-checkpoint-path'
+    - 'chaos-chance'
+    - 'really-crash-for-testing'
+    - 'enable-cadvisor-json-endpoints'
+    - 'redirect-container-streaming'
+    - 'keep-terminated-pod-volumes'
+    - 'iptables-masquerade-bit'
+    - 'iptables-drop-bit'
+    - 'add-dir-header'
+    - 'alsologtostderr'
+    - 'log-backtrace-at'
+    - 'log-dir'
+    - 'log-file'
+    - 'log-file-max-size'
+    - 'logtostderr'
+    - 'one-output'
+    - 'skip-headers'
+    - 'skip-log-headers'
+    - 'stderrthreshold'
+    - 'azure-container-registry-config'
+    - 'exit-on-lock-contention'
+    - 'lock-file'
+    - 'master-service-namespace'
+    - 'runonce'
+    - 'require-kubeconfig'
+    - 'api-servers'
+    - 'enable-custom-metrics'
+    - 'containerized'

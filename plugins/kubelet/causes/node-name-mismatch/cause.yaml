@@ -75,4 +75,12 @@ signatures:
     component: kubelet
     title: The kubelet requests a Node that does not match its certificate
     in: [kubelet.journal*, apiserver.log]
-    pattern: 'is forbidden: User \\*\"system:node:(?P<user>[^\"\\]+)[^\n]*(?:only its own Node object|can only access node lease with the same name|cannot (?:read|modify|get) ''[^'']+'', only)|is forbidden: node \\*\"[^\"\\]+\\*\" (?:cannot|is not allowed to) (?:modify|create|delete|read|update) node|can only access node lease with the same name as the requesting node|is forbidden: node [\w.-]+ (?:cannot|is not allowed to) (?:modify|create|delete|read|update) node|unknown node for user \\*"system:node:|no relationship found between node ''[^'']+'' and node|nodes? \\*\"[^\"\\]+\\*\" is forbidden: User \\*\"system:node\\*\" cannot|can only access CSINode with the same name'
+    pattern:
+      - 'is forbidden: User \\*\"system:node:(?P<user>[^\"\\]+)[^\n]*(?:only its own Node object|can only access node lease with the same name|cannot (?:read|modify|get) ''[^'']+'', only)'
+      - 'is forbidden: node \\*\"[^\"\\]+\\*\" (?:cannot|is not allowed to) (?:modify|create|delete|read|update) node'
+      - 'can only access node lease with the same name as the requesting node'
+      - 'is forbidden: node [\w.-]+ (?:cannot|is not allowed to) (?:modify|create|delete|read|update) node'
+      - 'unknown node for user \\*"system:node:'
+      - 'no relationship found between node ''[^'']+'' and node'
+      - 'nodes? \\*\"[^\"\\]+\\*\" is forbidden: User \\*\"system:node\\*\" cannot'
+      - 'can only access CSINode with the same name'

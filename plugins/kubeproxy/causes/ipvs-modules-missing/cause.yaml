@@ -61,7 +61,21 @@ signatures:
   kube-proxy.log.ipvs-missing:
     component: kube-proxy
     title: kube-proxy cannot use IPVS with this kernel
-    pattern: 'IPVS proxier will not be used because|[Cc]an(?:''t|not) use (?:the )?(?:IPVS|ipvs) proxier|(?:IPVS|ipvs) proxier[^\n]*(?:not available|kernel modules?)|[Cc]ould not get ipvs family information|can''t determine whether to use ipvs|required IPVS kernel modules|modprobe[^\n]*ip_vs[^\n]*(?:not found|[Cc]ould not open moddep|failed|FATAL|executable file)|[Mm]odule ip_vs\w* not found|(?:Failed|failed|error)[^\n]*(?:load|loading) (?:kernel )?modules?[^\n]{0,40}ip_vs\w*(?:[^\w ]|$)|IPVS[^\n]*(?:not supported|not enabled) (?:by|in) (?:the|your) kernel|ip_set[^\n]*(?:not found|not loaded)|error getting ipset version|[Ff]ailed to make sure (?:ip set|IP set).*(?:not supported|not found|[Ii]nvalid argument)|ipset[^\n]{0,40}executable file not found'
+    pattern:
+      - 'IPVS proxier will not be used because'
+      - '[Cc]an(?:''t|not) use (?:the )?(?:IPVS|ipvs) proxier'
+      - '(?:IPVS|ipvs) proxier[^\n]*(?:not available|kernel modules?)'
+      - '[Cc]ould not get ipvs family information'
+      - 'can''t determine whether to use ipvs'
+      - 'required IPVS kernel modules'
+      - 'modprobe[^\n]*ip_vs[^\n]*(?:not found|[Cc]ould not open moddep|failed|FATAL|executable file)'
+      - '[Mm]odule ip_vs\w* not found'
+      - '(?:Failed|failed|error)[^\n]*(?:load|loading) (?:kernel )?modules?[^\n]{0,40}ip_vs\w*(?:[^\w ]|$)'
+      - 'IPVS[^\n]*(?:not supported|not enabled) (?:by|in) (?:the|your) kernel'
+      - 'ip_set[^\n]*(?:not found|not loaded)'
+      - 'error getting ipset version'
+      - '[Ff]ailed to make sure (?:ip set|IP set).*(?:not supported|not found|[Ii]nvalid argument)'
+      - 'ipset[^\n]{0,40}executable file not found'
 
   kube-proxy.log.ipvs-mode:
     component: kube-proxy

@@ -76,7 +76,9 @@ signatures:
   kube-proxy.log.asks-service:
     component: kube-proxy
     title: 'kube-proxy connects to the API server through its Service IP, which works only after kube-proxy has created its rules'
-    pattern: '(?:[Ff]ailed to retrieve node (?:info|IPs?)|[Cc]an.t (?:get|determine) (?:[Nn]ode|this node)|[Uu]nable to retrieve node|node\.go:\d+\][^\n]*)[^\n]*https?://(?:(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+):443|kubernetes\.default)|(?:EndpointSlice|\*v1\.Service|ServiceCIDR)[^\n]*https://(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+):443/[^\n]*(?:service-proxy-name|headless)'
+    pattern:
+      - '(?:[Ff]ailed to retrieve node (?:info|IPs?)|[Cc]an.t (?:get|determine) (?:[Nn]ode|this node)|[Uu]nable to retrieve node|node\.go:\d+\][^\n]*)[^\n]*https?://(?:(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+):443|kubernetes\.default)'
+      - '(?:EndpointSlice|\*v1\.Service|ServiceCIDR)[^\n]*https://(?:10\.\d+\.\d+\.\d+|172\.(?:1[6-9]|2\d|3[01])\.\d+\.\d+|192\.168\.\d+\.\d+):443/[^\n]*(?:service-proxy-name|headless)'
 
   kube-proxy.log.asks-wrong-server:
     component: kube-proxy
@@ -87,7 +89,11 @@ signatures:
   kube-proxy.log.kubeconfig-broken:
     component: kube-proxy
     title: kube-proxy cannot load its kubeconfig
-    pattern: '/var/lib/kube-proxy/(?:kubeconfig\S*|config\S*)[^\n]{0,80}(?:no such file|cannot unmarshal|invalid|error|yaml:|permission denied)|\b(?:no such file|invalid configuration|stat|open|loading)\b[^\n]{0,80}/var/lib/kube-proxy/(?:kubeconfig|config)|configmap \\*\"kube-proxy\\*\" not found|kube-proxy[^\n]*(?:invalid configuration: |no configuration has been provided|[Uu]nable to load in-cluster configuration)'
+    pattern:
+      - '/var/lib/kube-proxy/(?:kubeconfig\S*|config\S*)[^\n]{0,80}(?:no such file|cannot unmarshal|invalid|error|yaml:|permission denied)'
+      - '\b(?:no such file|invalid configuration|stat|open|loading)\b[^\n]{0,80}/var/lib/kube-proxy/(?:kubeconfig|config)'
+      - 'configmap \\*\"kube-proxy\\*\" not found'
+      - 'kube-proxy[^\n]*(?:invalid configuration: |no configuration has been provided|[Uu]nable to load in-cluster configuration)'
 
   kube-proxy.log.no-kubeconfig:
     component: kube-proxy

@@ -84,7 +84,10 @@ signatures:
     component: firewall
     title: kubelet port 10250 is unreachable
     in: ['*']
-    pattern: 'dial tcp (?P<addr>\S+:10250): (?:i/o timeout|(?:connect|getsockopt): (?:no route to host|connection timed out|network is unreachable))|https://[^/\s\"]+:10250/[^\n]*(?:i/o timeout|no route to host|context deadline exceeded|Client\.Timeout exceeded|connection timed out)|(?:Connection to|connect to) \S+ (?:port )?10250[^\n]*(?:timed out|No route to host|filtered)'
+    pattern:
+      - 'dial tcp (?P<addr>\S+:10250): (?:i/o timeout|(?:connect|getsockopt): (?:no route to host|connection timed out|network is unreachable))'
+      - 'https://[^/\s\"]+:10250/[^\n]*(?:i/o timeout|no route to host|context deadline exceeded|Client\.Timeout exceeded|connection timed out)'
+      - '(?:Connection to|connect to) \S+ (?:port )?10250[^\n]*(?:timed out|No route to host|filtered)'
 
   firewall.log.kubelet-port-refused:
     component: firewall

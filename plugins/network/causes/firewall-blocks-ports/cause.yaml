@@ -201,7 +201,12 @@ signatures:
     component: network
     title: 'Node join fails: the API server does not respond'
     in: ['*']
-    pattern: '(?:error execution phase (?:preflight|discovery|check-etcd|control-plane-(?:join|prepare))|couldn''t validate the identity|[Ff]ailed to request cluster[- ]info|[Uu]nable to fetch the kubeadm-config|\[discovery\])[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
+    pattern:
+      - 'error execution phase (?:preflight|discovery|check-etcd|control-plane-(?:join|prepare))[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
+      - 'couldn''t validate the identity[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
+      - '[Ff]ailed to request cluster[- ]info[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
+      - '[Uu]nable to fetch the kubeadm-config[^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
+      - '\[discovery\][^\n]*(?:i/o timeout|Client\.Timeout exceeded|context deadline exceeded|no route to host|connection timed out|request canceled)'
 
   network.log.peer-port:
     component: network
@@ -214,4 +219,11 @@ signatures:
     title: A cluster port is unreachable from outside
     in: ['*']
     # A blocked packet from a public address is usually a port scan.
-    pattern: '(?:nc|ncat|telnet|Ncat)\b[^\n]*(?:6443|2379|2380|10250|5473|179|8472)[^\n]*(?:timed out|No route|[Ff]iltered|TIMEOUT)|connect to \S+ port (?:6443|2379|2380)[^\n]*(?:timed out|No route to host)|^(?:6443|2379|2380|10250)/tcp +filtered|[Ff]ailed to connect to \S+ port (?:6443|2380|2379)[^\n]*(?:[Tt]imed out|[Tt]imeout|No route)|-A INPUT[^\n]*--dports? [\d,:]*(?:6443|2379|2380)[^\n]*-j (?:DROP|REJECT)|(?:DROP|REJECT) +tcp [^\n]*dpts?:(?:6443|2379|2380)|\[UFW BLOCK\][^\n]*SRC=(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|f[cd])[^\n]*DPT=(?:6443|2379|2380)\b'
+    pattern:
+      - '(?:nc|ncat|telnet|Ncat)\b[^\n]*(?:6443|2379|2380|10250|5473|179|8472)[^\n]*(?:timed out|No route|[Ff]iltered|TIMEOUT)'
+      - 'connect to \S+ port (?:6443|2379|2380)[^\n]*(?:timed out|No route to host)'
+      - '^(?:6443|2379|2380|10250)/tcp +filtered'
+      - '[Ff]ailed to connect to \S+ port (?:6443|2380|2379)[^\n]*(?:[Tt]imed out|[Tt]imeout|No route)'
+      - '-A INPUT[^\n]*--dports? [\d,:]*(?:6443|2379|2380)[^\n]*-j (?:DROP|REJECT)'
+      - '(?:DROP|REJECT) +tcp [^\n]*dpts?:(?:6443|2379|2380)'
+      - '\[UFW BLOCK\][^\n]*SRC=(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|f[cd])[^\n]*DPT=(?:6443|2379|2380)\b'

@@ -96,4 +96,8 @@ signatures:
     health: degraded
     title: Forwarded packets are rejected
     in: ['*']
-    pattern: -A (?:FORWARD|FWDI_\w+|FWDO_\w+|ufw-reject-forward|RH-Firewall-1-INPUT)\b[^\n]*-j (?:REJECT|DROP)|\[UFW BLOCK\] IN=(?:cali|cni|flannel|vxlan|lxc|tunl|docker|eth|en)\S* OUT=\S+|(?:FINAL_REJECT|filter_FWD_public|filter_FORWARD)[^\n]*(?:IN=\S+ OUT=\S+|reject)|From \S+ icmp_seq=\d+ (?:Packet filtered|Destination Host Prohibited|Destination Port Unreachable)
+    pattern:
+      - '-A (?:FORWARD|FWDI_\w+|FWDO_\w+|ufw-reject-forward|RH-Firewall-1-INPUT)\b[^\n]*-j (?:REJECT|DROP)'
+      - '\[UFW BLOCK\] IN=(?:cali|cni|flannel|vxlan|lxc|tunl|docker|eth|en)\S* OUT=\S+'
+      - '(?:FINAL_REJECT|filter_FWD_public|filter_FORWARD)[^\n]*(?:IN=\S+ OUT=\S+|reject)'
+      - 'From \S+ icmp_seq=\d+ (?:Packet filtered|Destination Host Prohibited|Destination Port Unreachable)'

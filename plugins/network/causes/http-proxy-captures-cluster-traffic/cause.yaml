@@ -190,7 +190,11 @@ signatures:
     component: network
     title: A proxy responds instead of the cluster
     in: ['*']
-    pattern: '(?:Get|Post|Put|Patch|Delete|Head) \\*\"?https://[^\s\"]+\"?: (?:Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Method Not Allowed|Not Implemented|Proxy Error|Request Timeout|Moved Temporarily)\\*\"?\s*$|(?:Get|Post|Put|Patch) \\*\"?https://(?:10\.|172\.|192\.168\.|127\.|localhost|[^/\s\"]*:(?:6443|10250|2379)|[^/\s\"]*\.svc)[^\n]*: (?:Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Method Not Allowed|Not Implemented|Proxy Error|Request Timeout|Moved Temporarily)|failed (?:calling|to call) (?:admission )?webhook[^\n]*: (?:Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Method Not Allowed|Not Implemented|Proxy Error|Request Timeout|Moved Temporarily)|unexpected status code[^\n]{0,40}(?:\[\*\]: )?(?:407|502|503|504) (?:Proxy|Bad Gateway|Service Unavailable|Gateway)'
+    pattern:
+      - '(?:Get|Post|Put|Patch|Delete|Head) \\*\"?https://[^\s\"]+\"?: (?:Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Method Not Allowed|Not Implemented|Proxy Error|Request Timeout|Moved Temporarily)\\*\"?\s*$'
+      - '(?:Get|Post|Put|Patch) \\*\"?https://(?:10\.|172\.|192\.168\.|127\.|localhost|[^/\s\"]*:(?:6443|10250|2379)|[^/\s\"]*\.svc)[^\n]*: {term.proxy-status}'
+      - 'failed (?:calling|to call) (?:admission )?webhook[^\n]*: (?:Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Method Not Allowed|Not Implemented|Proxy Error|Request Timeout|Moved Temporarily)'
+      - 'unexpected status code[^\n]{0,40}(?:\[\*\]: )?(?:407|502|503|504) (?:Proxy|Bad Gateway|Service Unavailable|Gateway)'
 
   network.log.proxy-api:
     component: network
@@ -202,14 +206,25 @@ signatures:
   network.log.proxy-kubelet:
     component: network
     title: A connection to the cluster goes through a proxy
-    in: [apiserver.log]
-    pattern: 'https://[^/\s]+:10250/\S+: (?:proxyconnect tcp|[A-Z][a-z]+(?: [A-Za-z-]+){0,3}\\*"?(?:$| logger=))'
+    in: [apiserver.log, workloads.duties]
+    pattern: '(?:https://[^/\s]+:10250/\S+|error trying to reach service): (?:proxyconnect tcp|[A-Z][a-z]+(?: [A-Za-z-]+){0,3}\\*"?(?:$| logger=))'
 
   network.log.proxy-error:
     component: network
     title: A connection to the cluster goes through a proxy
     in: ['*']
-    pattern: '(?:proxyconnect|socks connect) tcp|X-Squid-Error|ERR_(?:CONNECT_FAIL|ACCESS_DENIED|DNS_FAIL|CANNOT_FORWARD)|Via: 1\.[01] \S+ \(?squid|Received HTTP code (?:403|407|50\d) from proxy|407 Proxy Authentication|Proxy Authentication Required|CONNECT tunnel failed|http: server gave HTTP response .*proxy|Establish HTTP proxy tunnel to (?:10\.|172\.|192\.168\.|127\.|\S+\.svc)|Uses? proxy env variable \w+ =='
+    pattern:
+      - '(?:proxyconnect|socks connect) tcp'
+      - 'X-Squid-Error'
+      - 'ERR_(?:CONNECT_FAIL|ACCESS_DENIED|DNS_FAIL|CANNOT_FORWARD)'
+      - 'Via: 1\.[01] \S+ \(?squid'
+      - 'Received HTTP code (?:403|407|50\d) from proxy'
+      - '407 Proxy Authentication'
+      - 'Proxy Authentication Required'
+      - 'CONNECT tunnel failed'
+      - 'http: server gave HTTP response .*proxy'
+      - 'Establish HTTP proxy tunnel to (?:10\.|172\.|192\.168\.|127\.|\S+\.svc)'
+      - 'Uses? proxy env variable \w+ =='
 
   network.log.proxy-set:
     component: network
@@ -224,3 +239,16 @@ signatures:
     title: kubeadm warns about a proxy
     in: ['*']
     pattern: WARNING HTTPProxy(?:CIDR)?\]|uses proxy \\*\"?http
+
+terms:
+  proxy-status:
+    - 'Gateway Time-?[Oo]ut'
+    - 'Service Unavailable'
+    - 'Bad Gateway'
+    - 'Forbidden'
+    - 'Proxy Authentication Required'
+    - 'Method Not Allowed'
+    - 'Not Implemented'
+    - 'Proxy Error'
+    - 'Request Timeout'
+    - 'Moved Temporarily'

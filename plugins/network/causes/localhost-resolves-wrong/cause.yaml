@@ -52,7 +52,14 @@ signatures:
     component: network
     title: localhost resolves to another host
     in: ['*']
-    pattern: '//localhost:\d+[^\n]*dial tcp (?:[2-9]\d{0,2}|1|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+:\d+|(?:PING|Trying|Connecting to) localhost[^\n]{0,20}\(?(?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+|^(?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+\s+(?:\S+\s+)*localhost\b|\bHost localhost(?:\.\S+)? not found: |^\*\* server can''t find localhost|^localhost(?:\.\S+)? has address (?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+|^Name:\s+localhost\.[\w-]+\.\S+'
+    pattern:
+      - '//localhost:\d+[^\n]*dial tcp (?:[2-9]\d{0,2}|1|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+:\d+'
+      - '(?:PING|Trying|Connecting to) localhost[^\n]{0,20}\(?(?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+'
+      - '^(?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+\.\d+\.\d+\s+(?:\S+\s+)*localhost\b'
+      - '\bHost localhost(?:\.\S+)? not found: '
+      - '^\*\* server can''t find localhost'
+      - '^localhost(?:\.\S+)? has address (?:[2-9]\d{0,2}|1[013-9]\d?|12[0-689])\.\d+'
+      - '^Name:\s+localhost\.[\w-]+\.\S+'
 
   network.log.localhost-lookup:
     component: network

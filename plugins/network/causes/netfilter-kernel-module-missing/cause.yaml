@@ -60,7 +60,19 @@ signatures:
     component: firewall
     title: 'The kernel does not support a match, target or expression used in a firewall rule'
     in: ['*']
-    pattern: 'Couldn''t (?:load|find) (?:match|target) [`''](?:comment|mark|MARK|physdev|conntrack|addrtype|statistic|recent|set|MASQUERADE|multiport|rpfilter|tcp|udp|state)''|Could not (?:fetch rule set generation id|process rule): (?:Invalid argument|No such file|(?:Operation|Protocol|Address family) not supported|Not supported)|[Ff]ailed to initialize nft: [^A]|[Cc]ache initialization failed: (?:Operation not supported|Invalid argument|Protocol not supported|No such file)|[Cc]ould not run nftables command|iptables v\S+ \(nf_tables\): +Could not.*(?:Invalid argument|No such file|not supported)|no support for primary IP family|No iptables support for family.{0,16}IPv4|nf_conntrack_max: no such file or directory|ipset v[\d.]+: (?:Cannot open session to kernel|Kernel error received: (?:Invalid argument|.*not supported))|iptables: No chain/target/match by that name|Proxy exited open /proc/sys/net/netfilter/nf_conntrack\w*: no such file'
+    pattern:
+      - 'Couldn''t (?:load|find) (?:match|target) [`''](?:comment|mark|MARK|physdev|conntrack|addrtype|statistic|recent|set|MASQUERADE|multiport|rpfilter|tcp|udp|state)'''
+      - 'Could not (?:fetch rule set generation id|process rule): (?:Invalid argument|No such file|(?:Operation|Protocol|Address family) not supported|Not supported)'
+      - '[Ff]ailed to initialize nft: [^A]'
+      - '[Cc]ache initialization failed: (?:Operation not supported|Invalid argument|Protocol not supported|No such file)'
+      - '[Cc]ould not run nftables command'
+      - 'iptables v\S+ \(nf_tables\): +Could not.*(?:Invalid argument|No such file|not supported)'
+      - 'no support for primary IP family'
+      - 'No iptables support for family.{0,16}IPv4'
+      - 'nf_conntrack_max: no such file or directory'
+      - 'ipset v[\d.]+: (?:Cannot open session to kernel|Kernel error received: (?:Invalid argument|.*not supported))'
+      - 'iptables: No chain/target/match by that name'
+      - 'Proxy exited open /proc/sys/net/netfilter/nf_conntrack\w*: no such file'
 
   firewall.log.not-privileged:
     component: firewall

@@ -42,7 +42,10 @@ signatures:
     component: network
     title: A pod network interface is managed by systemd-networkd
     in: ['*']
-    pattern: '^\W*\d+:? +(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|wireguard\.cali|kube-ipvs0|weave|veth\w+)(?:@\S+)? +\S+ +\S+ +(?:configuring|configured|pending|failed|linger)\b|systemd-networkd\[\d+\]: (?:\[?(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\]?|veth\w+): (?:DHCP|Configur|Could not|Failed|Removing|Dropping|Reconfiguring|found matching network|State changed|Link state is up-to-date|Configuring with)|networkctl status (?:cali|lxc|flannel|vxlan|cilium|cni0)'
+    pattern:
+      - '^\W*\d+:? +(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|wireguard\.cali|kube-ipvs0|weave|veth\w+)(?:@\S+)? +\S+ +\S+ +(?:configuring|configured|pending|failed|linger)\b'
+      - 'systemd-networkd\[\d+\]: (?:\[?(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\]?|veth\w+): (?:DHCP|Configur|Could not|Failed|Removing|Dropping|Reconfiguring|found matching network|State changed|Link state is up-to-date|Configuring with)'
+      - 'networkctl status (?:cali|lxc|flannel|vxlan|cilium|cni0)'
 
   network.log.networkd-named:
     component: network

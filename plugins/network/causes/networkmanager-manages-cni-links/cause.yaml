@@ -45,7 +45,11 @@ signatures:
     component: network
     title: A pod network interface is managed by NetworkManager
     in: ['*']
-    pattern: '^(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave): (?:connected|connecting|disconnected)\b|^(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave) +\S+ +(?:connected|connecting|disconnected)\b|NetworkManager\[\d+\]: <\w+>[^\n]*\(?(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\)?[^\n]{0,40}(?:state change|[Aa]ctivation|starting connection|carrier now|disconnected|auto-activat)|NetworkManager[^\n]*(?:\((?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\))[^\n]*(?:unavailable|disconnected|prepare|config|ip-config|failed)'
+    pattern:
+      - '^(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave): (?:connected|connecting|disconnected)\b'
+      - '^(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave) +\S+ +(?:connected|connecting|disconnected)\b'
+      - 'NetworkManager\[\d+\]: <\w+>[^\n]*\(?(?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\)?[^\n]{0,40}(?:state change|[Aa]ctivation|starting connection|carrier now|disconnected|auto-activat)'
+      - 'NetworkManager[^\n]*(?:\((?:cali\w+|flannel[.\w]*|vxlan\.calico|cilium_\w+|lxc\w+|cni0|tunl0|kube-ipvs0|weave)\))[^\n]*(?:unavailable|disconnected|prepare|config|ip-config|failed)'
 
   network.log.nm-named:
     component: network

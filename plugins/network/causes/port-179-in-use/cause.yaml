@@ -63,4 +63,9 @@ signatures:
   network.bgp.port-taken:
     component: network
     title: BGP port 179 is already in use
-    pattern: '(?i:bird\S*: .{0,60}(?:Address (?:already )?in use|cannot (?:open|bind))|BGP\S*.{0,80}[Aa]ddress (?:already )?in use)|Error: No listening socket|(?:listen|bind)\S*.{0,40}:179\b.{0,60}(?:address already in use|in use)|Socket error: bind: Address (?:already )?in use|port 179 (?:is )?(?:already )?(?:in use|taken|occupied|used)'
+    pattern:
+      - '(?i:bird\S*: .{0,60}(?:Address (?:already )?in use|cannot (?:open|bind))|BGP\S*.{0,80}[Aa]ddress (?:already )?in use)'
+      - 'Error: No listening socket'
+      - '(?:listen|bind)\S*.{0,40}:179\b.{0,60}(?:address already in use|in use)'
+      - 'Socket error: bind: Address (?:already )?in use'
+      - 'port 179 (?:is )?(?:already )?(?:in use|taken|occupied|used)'

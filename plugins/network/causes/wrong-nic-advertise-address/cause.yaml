@@ -96,7 +96,16 @@ signatures:
     health: degraded
     title: The cluster uses the VirtualBox NAT address
     in: ['*']
-    pattern: '^\s*\S+ +(?:Ready|NotReady)\S* .* 10\.0\.2\.15\b|advertise-address(?:\.endpoint)?[=:] ?\"?10\.0\.2\.15\b|server: https://10\.0\.2\.15:|advertiseAddress: *10\.0\.2\.15\b|(?:INTERNAL-IP|InternalIP:?) +10\.0\.2\.15\b|^\s*(?:- )?address: \"?10\.0\.2\.15\b|^(?:default +)?kubernetes +10\.0\.2\.15:6443\b|\b10\.0\.2\.15\b[^\n]{0,60}\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b|\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b[^\n]{0,60}\b10\.0\.2\.15\b'
+    pattern:
+      - '^\s*\S+ +(?:Ready|NotReady)\S* .* 10\.0\.2\.15\b'
+      - 'advertise-address(?:\.endpoint)?[=:] ?\"?10\.0\.2\.15\b'
+      - 'server: https://10\.0\.2\.15:'
+      - 'advertiseAddress: *10\.0\.2\.15\b'
+      - '(?:INTERNAL-IP|InternalIP:?) +10\.0\.2\.15\b'
+      - '^\s*(?:- )?address: \"?10\.0\.2\.15\b'
+      - '^(?:default +)?kubernetes +10\.0\.2\.15:6443\b'
+      - '\b10\.0\.2\.15\b[^\n]{0,60}\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b'
+      - '\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b[^\n]{0,60}\b10\.0\.2\.15\b'
 
   network.log.nat-interface:
     component: network

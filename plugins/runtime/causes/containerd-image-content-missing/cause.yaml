@@ -36,4 +36,14 @@ signatures:
     component: runtime
     title: Image layer or snapshot is missing
     in: ['*']
-    pattern: '[Ff]ailed to get reader from content store: |content digest sha256:[0-9a-f]+: not found|blob not found: not found|blob sha256:[0-9a-f]+[^\n]{0,120}: not found|parent snapshot \S+ does not exist: not found|missing parent \\*"[^"\\]*\\*" bucket: not found|[Ff]ailed to stat parent: stat \S*/snapshots/|snapshot \S+ does not exist: not found|which reports content size of zero|sha256:[0-9a-f]{64} +incomplete \(\d+/\d+\)'
+    pattern:
+      - '[Ff]ailed to get reader from content store: '
+      - 'content digest sha256:[0-9a-f]+: not found'
+      - 'blob not found: not found'
+      - 'blob sha256:[0-9a-f]+[^\n]{0,120}: not found'
+      - 'parent snapshot \S+ does not exist: not found'
+      - 'missing parent \\*"[^"\\]*\\*" bucket: not found'
+      - '[Ff]ailed to stat parent: stat \S*/snapshots/'
+      - 'snapshot \S+ does not exist: not found'
+      - 'which reports content size of zero'
+      - 'sha256:[0-9a-f]{64} +incomplete \(\d+/\d+\)'

@@ -31,4 +31,12 @@ signatures:
     component: runtime
     title: containerd and the shim are incompatible
     in: ['*']
-    pattern: 'unsupported shim version \(\d+\)|[Uu]nable to downgrade because shim version|unsupported shim client type|containerd-shim\S*[^\n]*flag provided but not defined|flag provided but not defined: -(?:bundle|publish-binary|address|workdir)\b|unknown service containerd\.(?:task|runtime|services)\.\S+|[Ff]ailed to start shim: [^\n]*unknown (?:command|flag)|[Ff]ailed to create TTRPC connection: (?:unsupported protocol|dial unix \S*\{\\*"version)'
+    pattern:
+      - 'unsupported shim version \(\d+\)'
+      - '[Uu]nable to downgrade because shim version'
+      - 'unsupported shim client type'
+      - 'containerd-shim\S*[^\n]*flag provided but not defined'
+      - 'flag provided but not defined: -(?:bundle|publish-binary|address|workdir)\b'
+      - 'unknown service containerd\.(?:task|runtime|services)\.\S+'
+      - '[Ff]ailed to start shim: [^\n]*unknown (?:command|flag)'
+      - '[Ff]ailed to create TTRPC connection: (?:unsupported protocol|dial unix \S*\{\\*"version)'

@@ -32,7 +32,8 @@ excludedBy:
 supports:
   - {if: seen kubelet.log.kubeadm-gave-up, weight: 0.3}
   - {if: seen static-pods.log.row-restarted-lately 3 times, weight: 1.6}
-  - {if: seen static-pods.log.row-proxy-restarted-lately, weight: 0.6}
+  # A few reboots restart the same pods, but leave them running.
+  - {if: seen static-pods.log.row-proxy-restarted-lately and seen workloads.text.system-pod-ends, weight: 0.6}
   - {if: seen static-pods.log.stopped-again, weight: 1.2}
   - if: seen etcd.log.terminated and not (seen etcd.log.probe-kill or seen etcd.log.any-probe-failed)
     weight: 0.6
@@ -51,7 +52,7 @@ supports:
             - seen kubelet.log.sandbox-changed or seen runtime.log.shim-cleanup or seen etcd.log.terminated
             - seen static-pods.log.row-restarted-lately or seen static-pods.log.stopped-again
             - runtime.churning-pod-count at least 3 or runtime.file-systemd-cgroup is false
-            - seen kubelet.log.kubeadm-gave-up or seen runtime.text.comes-and-goes
+            - seen kubelet.log.kubeadm-gave-up
             - seen kube-proxy.log.api-gone
     weight: 0.2
 contradicts:
@@ -105,13 +106,6 @@ signatures:
     title: API server went down after kube-proxy was deployed
     in: ['*']
     pattern: 'Failed to retrieve node info[^\n]*connection refused'
-
-  runtime.text.comes-and-goes:
-    component: runtime
-    health: healthy
-    title: API server stops responding after a few minutes
-    in: [host.units]
-    pattern: '(?i)\b(?:works?|runs?|is up|fine|ok)\b[^\n]{0,30}\b(?:few|couple of|some|\d+) (?:seconds|minutes)|\bafter (?:a |some )?(?:few|couple of|while)\b|\bintermittent|\bon and off\b|comes and goes|keeps? (?:restarting|crashing|going down)'
 
   runtime.log.init-succeeded:
     component: apiserver

@@ -49,10 +49,21 @@ signatures:
     component: runtime
     title: Control plane image pull failed
     in: ['*']
-    pattern: '(?:(?:ERROR|WARNING) ImagePull\]: (?:[Ff]ailed to pull image|[Cc]ould not pull image) |[Ff]ailed to pull (?:and unpack )?(?:runtime )?image |[Ee]rror pulling image |pulling image |PullImage |resolve reference |[Cc]ould not pull image )[\\"`]*(?P<image>[^\s"\\`]*(?:kube-apiserver|kube-controller-manager|kube-scheduler|/etcd|hyperkube|rke2-runtime|hardened-kubernetes|hardened-etcd|k8s-etcd)[^\s"\\,`]*)[^\n]*(?:i/o timeout|TLS handshake timeout|Client\.Timeout|deadline exceeded|request canceled|connection (?:refused|reset|timed out)|EOF|403 Forbidden|unexpected status|no such host|server misbehaving|network is unreachable|no route to host|x509:|HTTP response to HTTPS client|proxyconnect|[Ff]ailed to do request|not found|denied|exit status 1)'
+    pattern: '{term.image-pull-step}[\\"`]*(?P<image>[^\s"\\`]*{term.control-plane-image}[^\s"\\,`]*)[^\n]*(?:{term.unreachable}|EOF|403 Forbidden|unexpected status|x509:|HTTP response to HTTPS client|[Ff]ailed to do request|not found|denied|exit status 1)'
 
   runtime.log.control-plane-images-absent:
     component: runtime
     title: Image archive is missing or the registry is unavailable
     in: ['*']
     pattern: '(?:get|extract|pull) runtime image\b[^\n]*(?:Get |Head |dial tcp|lookup|unauthorized|denied|not found|timeout)|(?:[Uu]nable to|[Ff]ailed to|could not) (?:find|import|open) [^\n]{0,80}(?:airgap-images|k3s-airgap|rke2-images|images?\.tar)\b'
+
+terms:
+  image-pull-step:
+    - '(?:ERROR|WARNING) ImagePull\]: (?:[Ff]ailed to pull image|[Cc]ould not pull image) '
+    - '[Ff]ailed to pull (?:and unpack )?(?:runtime )?image '
+    - '[Ee]rror pulling image '
+    - 'pulling image '
+    - 'PullImage '
+    - 'resolve reference '
+    - '[Cc]ould not pull image '
+  control-plane-image: 'kube-apiserver|kube-controller-manager|kube-scheduler|/etcd|hyperkube|rke2-runtime|hardened-kubernetes|hardened-etcd|k8s-etcd'

@@ -33,4 +33,9 @@ signatures:
     component: runtime
     title: runc is incompatible with this kernel
     in: ['*']
-    pattern: 'this version of runc doesn''t work on cgroups v2|memory\.kmem\.limit_in_bytes: no such file or directory|OCI runtime create failed[^\n]*cgroups: cgroup mountpoint does not exist|container_linux\.go:\d+[^\n]*mountpoint for devices not found|(?:OCI runtime|container_linux\.go)[^\n]*unknown capability \\*"CAP_(?:PERFMON|BPF|CHECKPOINT_RESTORE)'
+    pattern:
+      - 'this version of runc doesn''t work on cgroups v2'
+      - 'memory\.kmem\.limit_in_bytes: no such file or directory'
+      - 'OCI runtime create failed[^\n]*cgroups: cgroup mountpoint does not exist'
+      - 'container_linux\.go:\d+[^\n]*mountpoint for devices not found'
+      - '(?:OCI runtime|container_linux\.go)[^\n]*unknown capability \\*"CAP_(?:PERFMON|BPF|CHECKPOINT_RESTORE)'

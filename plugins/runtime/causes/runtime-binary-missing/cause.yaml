@@ -28,6 +28,7 @@ proof:
 supports:
   - strong: seen runtime.log.no-runc
 contradicts:
+  - {if: seen runtime-v1-shim-removed, weight: 5}
   - strong: runtime.tools is runc and not seen runtime.log.no-runc within 2 minutes
 prior: 0.2
 explains: [etcd]
@@ -55,4 +56,8 @@ signatures:
     component: runtime
     title: runc, crun or the shim cannot be executed
     in: [runtime.journal, kubelet.journal*, workloads.events]
-    pattern: 'exec: \\*"(?P<program>(?:/\S+/)?(?:runc|crun|containerd-shim-runc-v[12]))\\*":? (?:executable file not found|stat \S+ no such file|permission denied)|runtime \\*"[^"\\]+\\*" binary not installed \\*"(?P<shim>[^"\\]+)|fork/exec (?P<path>/\S*/(?:runc|crun|containerd-shim-runc-v[12])): (?:no such file|permission denied|exec format error)|[Uu]nable to retrieve OCI runtime error .*exec: \\*"(?P<other>runc|crun)'
+    pattern:
+      - 'exec: \\*"(?P<program>(?:/\S+/)?(?:runc|crun|containerd-shim-runc-v[12]))\\*":? (?:executable file not found|stat \S+ no such file|permission denied)'
+      - 'runtime \\*"[^"\\]+\\*" binary not installed \\*"(?P<shim>[^"\\]+)'
+      - 'fork/exec (?P<path>/\S*/(?:runc|crun|containerd-shim-runc-v[12])): (?:no such file|permission denied|exec format error)'
+      - '[Uu]nable to retrieve OCI runtime error .*exec: \\*"(?P<other>runc|crun)'

@@ -83,4 +83,4 @@ signatures:
     component: runtime
     title: Sandbox image registry is not responding
     in: [kubelet.journal*, runtime.journal, workloads.events]
-    pattern: '(?:/pause[:@]|sandbox image)[^\n]*(?:i/o timeout|TLS handshake timeout|Client\.Timeout|context deadline exceeded|connection (?:refused|reset|timed out)|unexpected EOF|: EOF|request canceled|unexpected status(?: code)?[^\n]{0,80}(?:40[0-9]|5\d\d)|403 Forbidden|no such host|server misbehaving|Temporary failure in name resolution|network is unreachable|no route to host|x509:|proxyconnect|[Ff]ailed to do request|failed to authorize|not found)'
+    pattern: '(?:/pause[:@]|sandbox image)[^\n]*(?:{term.unreachable}|unexpected EOF|: EOF|unexpected status(?: code)?[^\n]{0,80}(?:40[0-9]|5\d\d)|403 Forbidden|x509:|[Ff]ailed to do request|failed to authorize|not found)'

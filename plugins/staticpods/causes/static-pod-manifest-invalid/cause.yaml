@@ -72,4 +72,7 @@ signatures:
     component: static-pods
     title: Static pod manifest cannot be parsed
     in: [kubelet.journal*]
-    pattern: '(?:Could not|Can''t) process manifest file.*?(?P<file>/[^ :\"\\]+)[:\"].*couldn''t parse as pod|(?:[Cc]ould not|[Cc]an''t) process manifest file[^\n]*(?:yaml: line \d+|error converting YAML|did not find expected|mapping values are not allowed|invalid pod: |cannot unmarshal|unknown field)|(?:[Cc]ould not|[Cc]an''t) process manifest file \S*?(?P<cut>/[^ :\"\\]+)\S*: /\S+: (?:c|co|cou|coul|could|couldn|couldn''t?(?: p\w*)?(?: as \w*)?)(?:…|\.{3}|>)\**\s*$'
+    pattern:
+      - '(?:Could not|Can''t) process manifest file.*?(?P<file>/[^ :\"\\]+)[:\"].*couldn''t parse as pod'
+      - '(?:[Cc]ould not|[Cc]an''t) process manifest file[^\n]*(?:yaml: line \d+|error converting YAML|did not find expected|mapping values are not allowed|invalid pod: |cannot unmarshal|unknown field)'
+      - '(?:[Cc]ould not|[Cc]an''t) process manifest file \S*?(?P<cut>/[^ :\"\\]+)\S*: /\S+: (?:c|co|cou|coul|could|couldn|couldn''t?(?: p\w*)?(?: as \w*)?)(?:…|\.{3}|>)\**\s*$'

@@ -64,4 +64,7 @@ signatures:
     component: static-pods
     title: kubelet rejected a control plane pod at admission
     in: [kubelet.journal, kubelet.journal-errors]
-    pattern: '[Ff]ailed to admit pod (?P<pod>(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-\S+?)_kube-system\(|[Ff]ailed to admit pod, unexpected error while attempting to recover from admission failure"? pod="?kube-system/(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-|Pod admission denied"? .*(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-\S+.* reason='
+    pattern:
+      - '[Ff]ailed to admit pod (?P<pod>(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-\S+?)_kube-system\('
+      - '[Ff]ailed to admit pod, unexpected error while attempting to recover from admission failure"? pod="?kube-system/(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-'
+      - 'Pod admission denied"? .*(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-\S+.* reason='

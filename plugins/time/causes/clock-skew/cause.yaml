@@ -104,4 +104,14 @@ signatures:
     health: degraded
     title: Clock is not synchronized with NTP
     in: ['*']
-    pattern: '(?:NTP|System clock) synchronized: no|NTPSynchronized=no|Leap status +: Not synchronised|NTP service: inactive|Clock is unsynchronized|(?:chronyd?|ntpd?|systemd-timesyncd)[^\n]*(?:inactive|failed|not running|Can''t synchronise)|506 Cannot talk to daemon|[Nn]o servers? suitable for synchronization|systemd-time-wait-sync[^\n]*(?:timed out|[Ee]xit without|[Ff]ailed)|[Ee]xit without adjtimex synchroni[sz]ed'
+    pattern:
+      - '(?:NTP|System clock) synchronized: no'
+      - 'NTPSynchronized=no'
+      - 'Leap status +: Not synchronised'
+      - 'NTP service: inactive'
+      - 'Clock is unsynchronized'
+      - '(?:chronyd?|ntpd?|systemd-timesyncd)[^\n]*(?:inactive|failed|not running|Can''t synchronise)'
+      - '506 Cannot talk to daemon'
+      - '[Nn]o servers? suitable for synchronization'
+      - 'systemd-time-wait-sync[^\n]*(?:timed out|[Ee]xit without|[Ff]ailed)'
+      - '[Ee]xit without adjtimex synchroni[sz]ed'

@@ -60,7 +60,14 @@ signatures:
     health: degraded
     title: Helper binary on the node cannot be executed
     in: [workloads.events, kubelet.journal*, runtime.journal]
-    pattern: 'exec: \\*\"(?:\S*/)?(?:runc|crun|conmon|containerd-shim\S*|apparmor_parser|iptables\S*|nsenter|newuidmap|pigz|unpigz|nvidia-\S+|kubelet|mount\S*|modprobe)\\*\"|(?:in path \[|exec:? \\*"?|stat )/opt/cni/bin|failed \((?:add|delete)\)|fork/exec /opt|OCI runtime exec failed|ExecSync|[Pp]robe (?:errored|failed)[^\n]*(?:\bexec\b|no such file|executable)'
+    pattern:
+      - 'exec: \\*\"(?:\S*/)?(?:runc|crun|conmon|containerd-shim\S*|apparmor_parser|iptables\S*|nsenter|newuidmap|pigz|unpigz|nvidia-\S+|kubelet|mount\S*|modprobe)\\*\"'
+      - '(?:in path \[|exec:? \\*"?|stat )/opt/cni/bin'
+      - 'failed \((?:add|delete)\)'
+      - 'fork/exec /opt'
+      - 'OCI runtime exec failed'
+      - 'ExecSync'
+      - '[Pp]robe (?:errored|failed)[^\n]*(?:\bexec\b|no such file|executable)'
 
   workloads.log.row-command:
     component: workloads

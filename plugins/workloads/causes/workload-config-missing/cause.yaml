@@ -27,6 +27,7 @@ supports:
   - strong: seen workloads.log.config-missing within 10 minutes
   - moderate: seen workloads.log.row-config
 contradicts:
+  - {if: seen kubeadm-config-map-missing, weight: 5}
   - moderate: seen apiserver.log.refused
   - moderate: seen kubelet.log.network-not-ready
   - strong:
@@ -62,7 +63,9 @@ signatures:
     health: degraded
     title: System ConfigMap or Secret not found
     in: [workloads.events, kubelet.journal*]
-    pattern: (?:configmap|secret) \\*\"(?:kube-root-ca\.crt|node-certs|typha-certs|tigera-\S*|calico-\S*|coredns|kube-proxy|cilium-\S*|kube-flannel-cfg)\\*\" not found|_(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager)\([^\n]*(?:configmap|secret) \\*\"[^\"\\]+\\*\" not found
+    pattern:
+      - '(?:configmap|secret) \\*\"(?:kube-root-ca\.crt|node-certs|typha-certs|tigera-\S*|calico-\S*|coredns|kube-proxy|cilium-\S*|kube-flannel-cfg)\\*\" not found'
+      - '_(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager)\([^\n]*(?:configmap|secret) \\*\"[^\"\\]+\\*\" not found'
 
   workloads.log.row-config:
     component: workloads

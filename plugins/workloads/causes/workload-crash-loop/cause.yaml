@@ -137,7 +137,9 @@ signatures:
     health: degraded
     title: System container is in restart back-off
     in: [kubelet.journal*, workloads.events]
-    pattern: restarting failed container[^\n]*_(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager)\(|restarting failed container[= ]\S+ (?:in )?pod[= ](?:calico|coredns|kube-|etcd-|cilium|tigera|weave-net|canal|antrea|csi-node-driver|whisker|goldmane)
+    pattern:
+      - 'restarting failed container[^\n]*_(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager)\('
+      - 'restarting failed container[= ]\S+ (?:in )?pod[= ](?:calico|coredns|kube-|etcd-|cilium|tigera|weave-net|canal|antrea|csi-node-driver|whisker|goldmane)'
 
   workloads.log.system-pod-described:
     component: workloads

@@ -46,6 +46,7 @@ supports:
   - strong: seen workloads.log.row-image-pull
   - moderate: seen workloads.log.image-pull within 10 minutes
 contradicts:
+  - {if: seen registry-returns-html or seen registry-resolve-not-allowed, weight: 5}
   - moderate: seen apiserver.log.refused
   - moderate: seen kubelet.log.network-not-ready
   - strong:
@@ -95,7 +96,7 @@ signatures:
     health: degraded
     title: Registry rejected the image pull
     in: [kubelet.journal*, runtime.journal, workloads.events]
-    pattern: '(?:[Ff]ailed to pull|ErrImagePull|pull and unpack image|PullImage|[Pp]ulling image|initializing source|Error response from daemon|ImagePullBackOff)[^\n]*(?:: not found|manifest unknown|manifest for [^\n]{0,200} not found|pull access denied|repository does not exist|insufficient_scope|authorization failed|authentication required|no basic auth|401 Unauthorized|403 Forbidden|toomanyrequests|requested access to the resource is denied|no match for platform|no matching manifest|server gave HTTP response to HTTPS client|did not resolve to an alias|invalid reference format|name unknown|certificate signed by unknown authority|no such image|failed to fetch (?:anonymous|oauth) token)'
+    pattern: '(?:[Ff]ailed to pull|ErrImagePull|pull and unpack image|PullImage|[Pp]ulling image|initializing source|Error response from daemon|ImagePullBackOff)[^\n]*{term.image-refused}'
 
   workloads.log.image-name:
     component: workloads
@@ -109,7 +110,7 @@ signatures:
     health: degraded
     title: Registry is unreachable
     in: [kubelet.journal*, runtime.journal, workloads.events]
-    pattern: '(?:[Ff]ailed to pull image|ErrImagePull|pull and unpack image|[Ff]ailed to resolve reference|[Ff]ailed to do request)[^\n]*(?:i/o timeout|TLS handshake timeout|no such host|server misbehaving|connection refused|connection reset|Client\.Timeout|context deadline exceeded|network is unreachable|no route to host|failure in name resolution|proxyconnect)'
+    pattern: '(?:[Ff]ailed to pull image|ErrImagePull|pull and unpack image|[Ff]ailed to resolve reference|[Ff]ailed to do request)[^\n]*{term.unreachable}'
 
   workloads.log.image-system:
     component: workloads
@@ -130,4 +131,31 @@ signatures:
     health: degraded
     title: System pod is waiting for an image pull
     in: [workloads.pods]
-    pattern: ^(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager) +\S+ +\d+/\d+ +(?:Init:)?(?:ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull)\b|^(?:calico|coredns|kube-|etcd-|cilium|tigera|weave-net|canal|antrea|csi-node-driver|whisker|goldmane)\S* +\d+/\d+ +(?:Init:)?(?:ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull)\b
+    pattern:
+      - '^(?:kube-system|calico-system|calico-apiserver|tigera-operator|kube-flannel|kube-public|cilium\S*|metallb-system|ingress-nginx|cert-manager) +\S+ +\d+/\d+ +(?:Init:)?(?:ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull)\b'
+      - '^(?:calico|coredns|kube-|etcd-|cilium|tigera|weave-net|canal|antrea|csi-node-driver|whisker|goldmane)\S* +\d+/\d+ +(?:Init:)?(?:ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull)\b'
+
+terms:
+  image-refused:
+    - ': not found'
+    - 'manifest unknown'
+    - 'manifest for [^\n]{0,200} not found'
+    - 'pull access denied'
+    - 'repository does not exist'
+    - 'insufficient_scope'
+    - 'authorization failed'
+    - 'authentication required'
+    - 'no basic auth'
+    - '401 Unauthorized'
+    - '403 Forbidden'
+    - 'toomanyrequests'
+    - 'requested access to the resource is denied'
+    - 'no match for platform'
+    - 'no matching manifest'
+    - 'server gave HTTP response to HTTPS client'
+    - 'did not resolve to an alias'
+    - 'invalid reference format'
+    - 'name unknown'
+    - 'certificate signed by unknown authority'
+    - 'no such image'
+    - 'failed to fetch (?:anonymous|oauth) token'

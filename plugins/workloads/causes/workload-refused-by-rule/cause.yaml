@@ -51,4 +51,7 @@ signatures:
     health: degraded
     title: API server rejected pod creation
     in: [workloads.events, controller-manager.log]
-    pattern: '(?:FailedCreate|Error creating: )[^\n]*?(?P<rule>exceeded quota: [^,\n"\\]+|failed quota: [^,\n"\\]+|violates PodSecurity \\*"[^"\\]+|(?:maximum|minimum) [\w-]+ usage per \w+ is \w+|[Uu]nable to validate against any (?:pod security policy|security context constraint)|serviceaccounts? \\*"[^"\\]+\\*" not found|admission webhook \\*"[^"\\]+\\*" denied the request)'
+    pattern: '(?:FailedCreate|Error creating: )[^\n]*?(?P<rule>(?:exceeded|failed) quota: [^,\n"\\]+|violates PodSecurity \\*"[^"\\]+|(?:maximum|minimum) [\w-]+ usage per \w+ is \w+|{term.no-policy-allows}|serviceaccounts? \\*"[^"\\]+\\*" not found|admission webhook \\*"[^"\\]+\\*" denied the request)'
+
+terms:
+  no-policy-allows: '[Uu]nable to validate against any (?:pod security policy|security context constraint)'

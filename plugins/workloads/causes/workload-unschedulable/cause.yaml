@@ -71,7 +71,9 @@ signatures:
     health: degraded
     title: No node meets the pod's requirements
     in: [workloads.events, scheduler.log]
-    pattern: nodes? (?:are|is) available[^\n]*(?:Insufficient [a-z]\S*|didn'{1,2}t match (?:[Pp]od's )?(?:node affinity|node selector|pod (?:anti-)?affinity|pod topology|node affinity/selector)|didn'{1,2}t (?:find available persistent|satisfy)|unbound immediate PersistentVolumeClaims|volume node affinity conflict|Too many pods|free ports|exceed max volume count|No preemption victims found)|persistentvolumeclaim \\*\"[^\"\\]+\\*\" not found
+    pattern:
+      - 'nodes? (?:are|is) available[^\n]*{term.unschedulable-reason}'
+      - 'persistentvolumeclaim \\*\"[^\"\\]+\\*\" not found'
 
   workloads.log.no-volume:
     component: workloads
@@ -114,3 +116,15 @@ signatures:
     title: Scheduler marked a pod Unschedulable
     in: [workloads.events, scheduler.log, workloads.pods]
     pattern: '^\s*reason: Unschedulable\b|\"reason\": ?\"Unschedulable\"|PodScheduled +False +Unschedulable|No nodes are available that match all of the (?:following )?predicates|pod \([^)]+\) failed to fit in any node'
+
+terms:
+  unschedulable-reason:
+    - 'Insufficient [a-z]\S*'
+    - 'didn''{1,2}t match (?:[Pp]od''s )?(?:node affinity|node selector|pod (?:anti-)?affinity|pod topology|node affinity/selector)'
+    - 'didn''{1,2}t (?:find available persistent|satisfy)'
+    - 'unbound immediate PersistentVolumeClaims'
+    - 'volume node affinity conflict'
+    - 'Too many pods'
+    - 'free ports'
+    - 'exceed max volume count'
+    - 'No preemption victims found'
