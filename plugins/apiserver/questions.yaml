@@ -142,7 +142,6 @@ signatures:
       - 'an error on the server \('
       - 'kube-apiserver-\S+ +0/1 '
       - 'restarting failed container[= ](?:etcd|kube-apiserver) '
-      - '(?i:\b(?:etcd|api.?server)\b[^.\n]{0,50}(?:(?:n.t|not|fails to) start|keeps (?:restart|crash)))'
       - 'error creating storage factory'
 
   apiserver.text.no-supervisor:

@@ -33,7 +33,7 @@ signatures:
   cni.calico.pool-outside:
     component: network
     title: Calico IPPool is not within the cluster pod CIDR
-    pattern: 'IPPool (?P<pool>\S+) is not within the platform''s configured pod network CIDR|[Cc]ould not resolve CalicoNetwork IPPool|kubeadm configuration is missing required podSubnet|IPPool.{0,80}(?:not (?:with)?in|outside).{0,60}(?:pod|cluster)[ -]?(?:network )?(?:CIDR|cidr)'
+    pattern: 'IPPool (?P<pool>\S+) is not within the platform''s configured pod network CIDR|[Cc]ould not resolve CalicoNetwork IPPool|kubeadm configuration is missing required podSubnet'
 
   cni.calico.typha-failed:
     component: network
@@ -234,8 +234,8 @@ signatures:
   cni.text.several-nics:
     component: network
     health: healthy
-    title: Node has multiple network interfaces
-    pattern: (?i)\b(?:two|2|multiple|several|second(?:ary)?|many|three|3|wrong|different|other|incorrect)\b.{0,25}\b(?:nics?|network (?:interfaces?|adapters?|cards?)|interfaces?|ethernet)\b|\b(?:vagrant|virtualbox)\b
+    title: The pasted text mentions Vagrant or VirtualBox
+    pattern: '(?i)\b(?:vagrant|virtualbox)\b'
 
   cni.text.tigera:
     component: network

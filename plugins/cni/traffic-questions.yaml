@@ -26,31 +26,24 @@ questions:
 signatures:
   cni.text.cross-node:
     component: cni
-    health: degraded
-    title: 'Pod traffic between nodes fails'
+    health: healthy
+    title: A pod IP address is unreachable
     in: [host.units]
-    pattern:
-      - '(?i)(?:cross|inter).node[^.]{0,50}(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)'
-      - '(?i)only (?:\w+ ){0,2}(?:on|from) the (?:same )?node (?:where|that|on which|running|hosting)'
-      - '(?i)(?:под|Под)\S* на (?:разных|друг\S+) (?:нод|узл).{0,40}не '
-      - '(?i)\b63 ?s(?:econds?)?\b.{0,60}(?:other|different) node'
-      - '(?i)跨(?:节点|主机).{0,30}(?:不通|无法|超时)'
+    pattern: '(?:curl: \(\d+\) Failed to connect to |nc: connect to |wget: can.t connect to remote host \()10\.(?:244|42)\.\d+\.\d+\b.*(?:timed out|Timeout was reached|No route to host)'
 
   cni.text.pod-egress:
     component: cni
     health: healthy
     title: 'Pods cannot reach external addresses'
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern:
-      - '(?i)\bpods?\b[^.]{0,40}(?:(?:cannot|can.?t|can not|unable|n.t (?:work|reach|ping|respond|answer)|not (?:work|reach|able|ping|respond|answer|accessible)|fail|time[sd]? ?out|unreachable|hang|drop|broken)|\bno\b)[^.]{0,30}(?:internet|outside|external (?:ip|network|host|addr)|8\.8\.8\.8)'
-      - '(?i)no internet[^.]{0,30}\bpods?\b'
+    pattern: 'plugin/errors: .*->(?:8\.8\.8\.8|8\.8\.4\.4|1\.1\.1\.1):53: (?:i/o timeout|read: no route to host)'
 
   cni.text.flannel-tunnel:
     component: cni
     health: healthy
     title: 'Flannel lost its tunnel or routes'
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern: '(?i)flannel\.1\b.{0,40}(?:no ip|missing|gone|disappear|lost|loses|state DOWN)|restart\w* (?:the )?(?:kube-)?flannel|(?:AddARP|AddFDB) failed'
+    pattern: 'flannel\.1\b.{0,60}state DOWN|rollout restart .{0,60}flannel|(?:AddARP|AddFDB) failed'
 
   cni.text.cilium-health:
     component: cni

@@ -33,9 +33,9 @@ signatures:
   coredns.text.dns-delay:
     component: coredns
     health: healthy
-    title: 'DNS lookups are slow or fail intermittently'
+    title: A DNS lookup takes 5 seconds or more
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern: '(?i)\b(?:dns|lookups?|resolution)\b.{0,50}(?:\b(?:5|five) ?(?:s\b|sec)|intermittent|sometimes|randomly|\bslow)|(?:intermittent|slow|random|sporadic)\w* (?:\w+ )?dns'
+    pattern: '\btime_namelookup\W+(?:5|10)\.\d'
 
   coredns.text.servfail:
     component: coredns
@@ -49,4 +49,4 @@ signatures:
     health: healthy
     title: 'Names resolve to the wrong address'
     in: [host.units, workloads.*, cni.*-log, coredns.log, kube-proxy.log]
-    pattern: '(?i)resolv\w+ to (?:\w+ ){0,2}(?:same|wrong|own)|trailing dot|^Name:\s+\S+\.(?:com|org|io)\.[a-z]{3}|(?:alpine|musl).{0,60}(?:resolv|dns)'
+    pattern: '^Name:\s+\S+\.(?:com|org|io)\.[a-z]{3}'

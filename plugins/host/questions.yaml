@@ -69,11 +69,7 @@ questions:
 
   machine-state:
     order: 35
-    if:
-      any:
-        - seen host.text.unsteady
-        - seen host.text.freezes
-        - seen host.log.stall-more
+    if: seen host.log.stall-more
     ask: journalctl -k -b -1 --no-pager -n 100; dmesg -T | tail -n 100; free -h; uptime
     reason: kernel messages about memory, disks and stalls, including those from the previous boot
 
@@ -98,10 +94,7 @@ questions:
 
   versions:
     order: 70
-    if:
-      any:
-        - seen host.text.since-update
-        - seen host.text.older-is-well
+    if: seen host.text.since-update
     ask: kubelet --version; containerd --version; runc --version; uname -r; tail -n 40 /var/log/dpkg.log /var/log/dnf.rpm.log
     reason: which versions are in use, and what was installed last
 
@@ -213,13 +206,6 @@ signatures:
     in: ['*']
     pattern: 'Job for (?P<unit>[\w@.-]+)\.service failed'
 
-  host.text.unsteady:
-    component: host
-    health: healthy
-    title: The node is intermittently unavailable
-    in: [host.units]
-    pattern: '(?i)\b(?:node|machine|server|pi|vm|host|worker|master)s?\b[^\n]{0,60}\b(?:randomly|sporadic\w*|intermittent\w*|unresponsive|drop(?:s|ped) (?:out|off)|reboots? (?:by )?itself|goes (?:down|offline|away)|every (?:few|couple))|\bpower (?:cut|outage|loss|failure)|停电|断电|死机|卡死|зависа'
-
   host.text.starved:
     component: host
     health: healthy
@@ -232,14 +218,14 @@ signatures:
     health: healthy
     title: Pods were evicted
     in: ['*']
-    pattern: '\d/\d +(?:Evicted|ContainerStatusUnknown)\b|\bpods? (?:are|is|get|were|keep getting) (?i:evicted)'
+    pattern: '\d/\d +(?:Evicted|ContainerStatusUnknown)\b'
 
   host.text.since-update:
     component: host
     health: healthy
-    title: The problem started after an update
+    title: Packages were upgraded
     in: [host.units]
-    pattern: '(?i)\b(?:after|since)\b[^\n]{0,40}\b(?:upgrad|updat|patch)(?:e|ed|es|ing)\b|升级|после обновлени'
+    pattern: '\bapt(?:-get)? (?:-y )?(?:dist-|full-)?upgrade\b|\b(?:dnf|yum) (?:-y )?up(?:date|grade)\b|^Unpacking \S+ \(\S+\) over \('
 
   host.text.cgroups:
     component: host
@@ -258,19 +244,9 @@ signatures:
   host.text.after-reboot:
     component: host
     health: healthy
-    title: 'The problem started after a reboot'
-    in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, apiserver.log]
-    pattern: '(?i)\b(?:after|since)\b.{0,30}\breboot|\bI rebooted|после перезагрузки'
-
-  host.text.failure-described:
-    component: host
-    health: degraded
-    title: 'The author describes a failure'
+    title: The journal shows a reboot
     in: [host.units]
-    pattern:
-      - '(?i)(?:^|[.,] )(?:I|we|my|our|the|all|after|since|but|pods?|nodes?) [\w ,''-]{0,100}\b(?:can(?:no|'')t|won''t|do(?:es)?(?:n''t| not) (?:work|start|come|join)|fail(?:s|ing)|stuck|hangs?|crash\w*|keeps? \w+ing|stop(?:s|ped) \w+ing|not ?ready|times? out|unreachable|broken?)\b'
-      - '(?i)не (?:работа|запуска|поднима|мо[гж])'
-      - '(?i)пада[ею]т'
+    pattern: '^-- (?:Reboot|Boot [0-9a-f]{32}) --'
 
   host.text.client-usage:
     component: host

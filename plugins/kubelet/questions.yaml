@@ -109,14 +109,14 @@ signatures:
     health: healthy
     title: A node is reported as NotReady
     in: [host.units]
-    pattern: '(?i)\bnot ?ready\b'
+    pattern: '\bNotReady\b'
 
   kubelet.text.joining:
     component: kubelet
     health: healthy
     title: A node is joining the cluster
     in: ['*']
-    pattern: 'kubeadm join|TLS Bootstrap|phase (?:kubelet-start|kubelet-wait-bootstrap|control-plane-join)|(?i:(?:cannot|can''t|won''t|fails? to|unable to|not) (?:join|register))|writing Crisocket|phase mark-control-plane'
+    pattern: 'kubeadm join|TLS Bootstrap|phase (?:kubelet-start|kubelet-wait-bootstrap|control-plane-join)|Unable to register node|Failed to join cluster|writing Crisocket|phase mark-control-plane'
 
   kubelet.text.runtime-fails:
     component: kubelet

@@ -87,7 +87,7 @@ signatures:
     component: network
     title: Encapsulated packets have a bad checksum
     in: ['*']
-    pattern: 'bad udp cksum|UDP: bad checksum\. From \S+ to \S+:(?:8472|4789)|(?:bad|incorrect|wrong) (?:udp |tcp |ip |vxlan )?(?:cksum|checksum)[^\n]*(?:8472|4789|vxlan|OTV|flannel)|(?:8472|4789|vxlan|flannel)[^\n]*(?:bad|incorrect|wrong) (?:udp |tcp )?(?:cksum|checksum)'
+    pattern: 'bad udp cksum|UDP: bad checksum\. From \S+ to \S+:(?:8472|4789)'
 
   network.log.client-cannot-reach:
     component: network
@@ -101,14 +101,7 @@ signatures:
     health: degraded
     title: Pod network routes disappear
     in: ['*']
-    pattern: (?:routes?|rules?) (?:are|is|were|get|got|being|was) (?:deleted|removed|flushed|lost|gone|wiped)|(?:[Dd]eleted|[Ll]ost|[Rr]emov\w+) (?:the )?(?:ip )?(?:routes?|rules?)\b|dataplane-out-of-sync|[Rr]oute (?:disappear|vanish)\w*|ip monitor
-
-  network.log.ip-changed:
-    component: network
-    health: degraded
-    title: An IP address changed
-    in: ['*']
-    pattern: '(?i)\b(?:ip|address)(?: address)? (?:of the (?:node|master|server) )?(?:has |was |is )?(?:been )?chang(?:ed|es)\b|\bold ip\b|\bnew ip\b|DHCP[^\n]{0,40}(?:new|different|changed)[^\n]{0,20}(?:address|ip|lease)|\bchang(?:ed|ing) (?:the |its |my |our |a )?(?:\w+ ){0,2}ip\b|\bip(?: address)? change\b'
+    pattern: 'Removing (?:route|rule)\b|dataplane-out-of-sync|ip monitor'
 
   network.log.no-default-route:
     component: network
@@ -141,7 +134,7 @@ signatures:
     health: degraded
     title: The output mentions checksum offload
     in: [host.units]
-    pattern: ethtool (?:-K|--offload|-k|--show-offload) \S+|tx-checksum(?:ming|-ip-generic|-ipv4)|(?:checksum|tx|rx) offload\w*|ChecksumOffloadBroken|FeatureDetectOverride
+    pattern: 'ethtool (?:-K|--offload|-k|--show-offload) \S+|tx-checksum(?:ming|-ip-generic|-ipv4)|ChecksumOffloadBroken|FeatureDetectOverride'
 
   network.log.proxy:
     component: network

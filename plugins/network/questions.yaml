@@ -53,7 +53,7 @@ questions:
 
   path-mtu:
     order: 21
-    if: seen network.text.path-mtu
+    if: seen cni.mtu.fragmentation-needed
     ask: 'ip link; ping -c 3 -M do -s 1472 NODE; ping -c 3 -M do -s 1400 POD_IP'
     reason: 'whether the pod MTU plus encapsulation fits the path between the nodes'
 
@@ -69,7 +69,7 @@ signatures:
     health: healthy
     title: 'A connection between nodes may be blocked'
     in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, etcd.log, apiserver.log, coredns.log, kube-proxy.log]
-    pattern: '(?i)\bjoin(?:s|ed|ing)?\b|i/o timeout|no route to host'
+    pattern: '(?i)\b(?:kubeadm|microk8s) join\b|i/o timeout|no route to host'
 
   network.text.control-plane-endpoint:
     component: network
@@ -83,7 +83,7 @@ signatures:
     health: healthy
     title: 'A DNS lookup fails'
     in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, etcd.log, apiserver.log, coredns.log, kube-proxy.log]
-    pattern: 'no such host|server misbehaving|failure in name resolution|SERVFAIL|NXDOMAIN|:53: |resolves? to [\w ]{0,20}wrong|[Cc]ould not resolve host|EAI_AGAIN|UnknownHostException'
+    pattern: 'no such host|server misbehaving|failure in name resolution|SERVFAIL|NXDOMAIN|:53: |[Cc]ould not resolve host|EAI_AGAIN|UnknownHostException'
 
   firewall.text.service-rules:
     component: firewall
@@ -104,14 +104,7 @@ signatures:
     health: healthy
     title: 'The pasted text is about a LoadBalancer Service'
     in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, apiserver.log]
-    pattern: 'LoadBalancer +\S+ +<pending>|(?i:\bmetallb\s|external.ip.{0,30}pending)'
-
-  network.text.path-mtu:
-    component: network
-    health: healthy
-    title: 'Large transfers fail'
-    in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, apiserver.log]
-    pattern: '(?i)\b(?:large|big)\w* (?:\w+ )?(?:packet|response|request|payload|file|download|transfer)s?\b.{0,40}(?:hang|stall|time|fail|drop)'
+    pattern: 'LoadBalancer +\S+ +<pending>|(?i:\bmetallb\s)'
 
   network.text.metrics-listeners:
     component: network

@@ -12,7 +12,6 @@ signatures:
       - 'Forward time jump detected'
       - 'Backward time jump detected'
       - 'System clock wrong by (?:-?\d{2,}\.|[^\n]*adjustment started)'
-      - 'clock (?:was|is) (?:\d+ \w+ )?(?:behind|ahead)\b'
 
   time.log.not-yet-valid:
     component: time

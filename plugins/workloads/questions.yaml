@@ -79,35 +79,31 @@ signatures:
     health: healthy
     title: Pod does not reach Running
     in: ['*']
-    pattern: '\b(?:ContainerCreating|CrashLoopBackOff|FailedCreatePodSandBox|PodInitializing)\b|\d/\d +(?:Pending|Init:\d)|(?i:\b(?:stuck|stays?|remains?) (?:in |at |on )?pending)|untolerated taint \Wnode\.kubernetes\.io/not-ready'
+    pattern: '\b(?:ContainerCreating|CrashLoopBackOff|FailedCreatePodSandBox|PodInitializing)\b|\d/\d +(?:Pending|Init:\d)|untolerated taint \Wnode\.kubernetes\.io/not-ready'
 
   workloads.text.no-traffic:
     component: workloads
     health: healthy
-    title: Pods have connectivity problems
+    title: A connection or DNS test fails
     in: [host.units]
     pattern:
-      - '(?i)\b(?:pods?|containers?)\b[^\n]{0,60}\b(?:cannot|can''t|can not|unable to|do(?:es)?(?:n''t| not)|fail to) (?:reach|ping|resolve|talk|connect|communicate|access)'
-      - '(?i)\b(?:dns|nodeport|clusterip|nslookup)\b[^\n]{0,40}\b(?:not work|fail|time[sd]? ?out|broken|unreachable)'
       - '(?i);; (?:connection timed out|communications error)'
       - '(?i)\bbad address '''
-      - '(?i)不通'
-      - '(?i)无法解析'
-      - '(?i)\b(?:pod.to.pod|(?:cross|inter).node)\b[^\n]{0,60}(?:not work|fail|time[sd]? ?out|broken|drop)'
-      - '(?i)\bno (?:internet|network|connectivity)[^\n]{0,30}\bpods?\b'
-      - '(?i)\bpods?\b[^\n]{0,20}\bno (?:internet|network|connectivity)'
-      - '(?i)\bpods? on (?:the |an?)?(?:other|different|second) (?:node|worker|host)'
+      - 'wget: download timed out'
+      - '\bnc: (?:.*[ :])?timed out'
+      - 'curl: \(28\) '
+      - '\b100% packet loss'
 
   workloads.text.volume-state:
     component: workloads
     health: healthy
     title: 'A volume is not available'
     in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, apiserver.log]
-    pattern: 'Failed(?:Mount|AttachVolume|Binding)|ProvisioningFailed|unbound immediate Persistent|(?i:\bpvcs?\b.{0,40}pending)'
+    pattern: 'Failed(?:Mount|AttachVolume|Binding)|ProvisioningFailed|unbound immediate Persistent|\bpvc\S* {2,}Pending\b'
 
   workloads.text.deletion-stuck:
     component: workloads
     health: healthy
     title: 'An object is Terminating'
     in: [host.units, kubelet.journal, runtime.journal, workloads.*, cni.agent-log, apiserver.log]
-    pattern: '\sTerminating +\d|(?i:stuck (?:in |at |on )?\W?terminating)'
+    pattern: '\sTerminating +\d'

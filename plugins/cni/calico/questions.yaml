@@ -59,7 +59,7 @@ signatures:
     health: healthy
     title: 'The Tigera operator has not finished installing Calico'
     in: [host.units, kubelet.journal, workloads.*, cni.agent-log]
-    pattern: '^(?:calico|ippools) +(?:(?:True|False) +(?:True|False) +| {18,})True\b|Installation config not found|"error".*"controller_(?:installation|ippool)"|tigera-operator-\S+ +0/1 |(?i:no (?:pods|resources found) in (?:the )?calico-system|(?:tigerastatus|ippools)\b.* degraded)'
+    pattern: '^(?:calico|ippools) +(?:(?:True|False) +(?:True|False) +| {18,})True\b|Installation config not found|"error".*"controller_(?:installation|ippool)"|tigera-operator-\S+ +0/1 |No resources found in calico-system|^tigerastatus \S+ Degraded '
 
   cni.text.typha-state:
     component: cni

@@ -65,9 +65,6 @@ signatures:
     pattern:
       - '(?i)Error creating: [^\n]*failed (?:calling|to call) webhook'
       - '(?i)pods? \S* ?is forbidden[^\n]*failed calling webhook'
-      - '(?i)(?:bootstrap|webhook)\W{0,2} deadlock'
-      - '(?i)webhook\w*[^\n]{0,160}(?:block|reject|prevent|den)\w*[^\n]{0,40}\bpods?\b'
-      - '(?i)(?:block|reject|prevent)\w*[^\n]{0,60}\bpod (?:creation|requests?)[^\n]{0,80}webhook'
 
   apiserver.log.webhook-of-pods:
     component: apiserver

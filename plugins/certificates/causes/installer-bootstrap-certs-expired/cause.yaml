@@ -14,7 +14,6 @@ diagnosis: >-
   The error "x509: certificate has expired" is reported by Ignition or occurs in requests to api-int or port 22623.
 supports:
   - strong: seen certificates.log.bootstrap-expired
-  - moderate: seen certificates.text.old-ignition
 prior: 0.35
 explains: [etcd]
 decidedBy: [certificates.served, time.sync]
@@ -45,10 +44,3 @@ signatures:
       - 'Bootstrap Ignition-Config Certificate \S+ expired at'
       - 'Ignition-Config: \d+ certificates expired'
       - 'ignition\[\d+\][^\n]*x509: certificate has expired'
-
-  certificates.text.old-ignition:
-    component: certificates
-    health: degraded
-    title: Ignition configs are outdated
-    in: [host.units]
-    pattern: '(?i)ignition(?: config\w*| files?)?[^\n]{0,60}(?:24 hours|yesterday|days? ago|last week|old|expired)'

@@ -55,7 +55,7 @@ signatures:
     health: degraded
     title: The pasted text mentions a security product
     in: [host.units]
-    pattern: '(?i)\b(?:zscaler|netskope|fortinet|fortigate|forticlient|globalprotect|umbrella|kaspersky|(?:tls|ssl|https) (?:inspection|interception|scanning))\b'
+    pattern: '(?i)\b(?:zscaler|netskope|fortinet|fortigate|forticlient|globalprotect|umbrella|kaspersky)\b'
 
 terms:
   tls-inspector:

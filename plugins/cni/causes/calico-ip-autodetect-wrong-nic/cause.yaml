@@ -41,7 +41,6 @@ supports:
   - strong: seen cni.calico.not-autodetected
   - strong: seen cni.calico.bgp-down and seen cni.text.calico-autodetection
   - moderate: seen cni.calico.bgp-down and seen cni.text.several-nics
-  - strong: seen cni.calico.two-cards
   - moderate: seen cni.calico.bgp-down and check calico.bgp is failed
   - moderate: seen cni.calico.address-in-use and seen cni.text.several-nics
   - hint: seen cni.text.calico-autodetection
@@ -69,11 +68,6 @@ signatures:
     pattern:
       - 'BGP not established with (?:[\d.,]+,)?(?P<peer>(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01]))(?:[^\d.]|$)'
       - '^\|?\s*(?P<mesh>(?:10\.0\.2\.15|172\.(?:1[7-9]|2\d|3[01])\.0\.1|192\.168\.122\.1|192\.168\.(?:99|65)\.1|10\.8[58]\.0\.1|10\.32\.0\.1|169\.254\.\d+\.\d+|10\.244\.\d+\.[01]))\s*\|\s*node-to-node mesh'
-
-  cni.calico.two-cards:
-    component: network
-    title: Calico address differs from the node IP address
-    pattern: IPv4.{0,40}address.{0,40}(?:does not match|differs from|is different).{0,40}(?:InternalIP|node)
 
   cni.text.calico-autodetection:
     component: network

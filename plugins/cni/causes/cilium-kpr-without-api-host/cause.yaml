@@ -63,7 +63,4 @@ signatures:
     pattern:
       - '(?i)kube-?proxy-?replacement["\'']?\s*[=:]\s*["\'']?(?:true|strict|enabled|partial|probe)'
       - '(?i)skip-phases[= ]\S*kube-proxy'
-      - '(?i)(?:without|no|disabled?|deleted?|removed?|replac\w+|instead of) (?:the )?(?:ds/|daemonset )?kube-?proxy\b'
-      - '(?i)kube-?proxy[- ](?:free|less)'
       - '(?i)(?:delete|patch) (?:-n kube-system )?(?:ds|daemonset)[ /]kube-proxy'
-      - '(?i)kube-proxy disabled'

@@ -33,13 +33,6 @@ proof:
 excludedBy: runtime.network-ready is true or cni.config-count is 0 or check cni.known-version is failed
 supports:
   - strong: seen cni.log.dir-watch-lost
-  - strong:
-      all:
-        - seen cni.text.restart-cured
-        - any:
-            - seen cni.log.no-config-in-dir or seen cni.info.no-config
-            - seen kubelet.log.network-not-ready
-            - seen cni.text.conf-in-default-dir
   - moderate: {all: [seen cni.log.no-config-in-dir or seen cni.info.no-config, seen cni.text.conf-in-default-dir]}
   - moderate: seen cni.info.no-config and seen cni.text.conf-in-default-dir
   - moderate: seen kubelet.log.network-not-ready and seen cni.text.conf-in-default-dir
@@ -99,12 +92,4 @@ signatures:
     component: network
     health: healthy
     title: CNI config directory was deleted
-    pattern: (?i)(?:rm|mv|delet\w+|remov\w+|clean\w*|wip\w+|recreat\w+|re-creat\w+)\b.{0,60}/etc/cni(?:/net\.d)?(?:/?[ \'"`.,;]|/?$)
-
-  cni.text.restart-cured:
-    component: network
-    health: healthy
-    title: Restarting the runtime resolved the issue
-    pattern:
-      - '(?i)(?:restart(?:ed|ing)?|systemctl restart) (?:the )?(?:containerd|cri-?o|docker|container runtime)(?:\.service)?\b.{0,90}\b(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|disappear)'
-      - '(?i)(?:fix(?:ed|es)|help(?:ed|s)|solv(?:ed|es)|work(?:ed|s)|resolv(?:ed|es)|ready|until)\b.{0,60}\b(?:restart(?:ed|ing|)?|after a restart of|systemctl restart) (?:the )?(?:containerd|cri-?o|container runtime)\b'
+    pattern: '\b(?:rm|mv)\b.{0,60}/etc/cni(?:/net\.d)?(?:/?[ \''"`.,;]|/?$)'

@@ -67,4 +67,4 @@ signatures:
     component: network
     health: healthy
     title: Dual-stack is requested
-    pattern: (?i)dual-?stack|ipFamilyPolicy|RequireDualStack|PreferDualStack|IPv6DualStack
+    pattern: '(?i)ipFamilyPolicy|RequireDualStack|PreferDualStack|IPv6DualStack'

@@ -7,8 +7,6 @@ why: 'The portmap plugin writes its rules once, when the pod starts. Unlike Serv
 impact: Pods are unreachable on their host ports.
 diagnosis: The NAT rules for a pod's hostPort are missing.
 proof: check cni.host-ports is failed
-supports:
-  - moderate: seen cni.text.host-port and seen cni.text.firewall-reload
 prior: 0.3
 explains: [cni.host-ports]
 decidedBy: [firewall.rules]
@@ -35,18 +33,3 @@ checks:
 facts:
   cni.host-port: {type: text, from: [cni.state], pattern: '^host-port (?P<value>[1-9]\d*)$'}
   firewall.host-port-hook: {type: text, from: [firewall.rules], pattern: '(?:-A PREROUTING .*-j|^table ip6?) (?P<value>CNI-HOSTPORT-DNAT|cni_hostport)'}
-
-signatures:
-  cni.text.host-port:
-    component: cni
-    health: degraded
-    title: 'A hostPort does not respond'
-    in: [host.units]
-    pattern: '(?i)\bhost ?ports?\b.{0,60}(?:refused|stop|not work|unreachable|time[sd]? ?out|break|lost|gone)'
-
-  cni.text.firewall-reload:
-    component: cni
-    health: healthy
-    title: 'The firewall was reloaded'
-    in: [host.units]
-    pattern: '(?i)(?:firewall|ufw|nftables)\S* \W*re(?:load|start)|re(?:load|start)\w* (?:the |of )?(?:firewall|ufw|nftables)'

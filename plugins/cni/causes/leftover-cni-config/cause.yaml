@@ -76,14 +76,6 @@ supports:
         - seen cni.log.weave-program-fails and seen cni.text.agent-calico
         - seen cni.log.weave-program-fails and seen cni.text.agent-flannel
         - seen cni.log.weave-program-fails and seen cni.text.agent-cilium
-  - moderate:
-      all:
-        - any:
-            - seen cni.log.calico-program-fails
-            - seen cni.log.flannel-program-fails
-            - seen cni.log.cilium-program-fails
-            - seen cni.log.weave-program-fails
-        - seen cni.text.former-network
   - strong:
       any:
         - seen cni.text.file-calico and seen cni.text.file-flannel
@@ -92,14 +84,6 @@ supports:
         - seen cni.text.file-flannel and seen cni.text.file-cilium
         - seen cni.text.file-flannel and seen cni.text.file-weave
         - seen cni.text.file-cilium and seen cni.text.file-weave
-  - moderate:
-      all:
-        - seen cni.text.former-network
-        - any:
-            - seen cni.text.file-calico
-            - seen cni.text.file-flannel
-            - seen cni.text.file-cilium
-            - seen cni.text.file-weave
   - moderate:
       all:
         - seen cni.text.other-file
@@ -225,13 +209,6 @@ signatures:
     title: The pasted text mentions a Weave config file
     in: [cni.agent-log, cni.config, kubelet.journal*]
     pattern: \b\d+-weave\.conf(?:list)?\b
-
-  cni.text.former-network:
-    component: network
-    health: healthy
-    title: Another CNI plugin was installed previously
-    pattern:
-      - '(?i)\b(?:flannel|calico|weave|cilium|canal)\b.{0,40}\b(?:was|had been|were) (?:previously |earlier |once )?(?:installed|used|removed|deleted)'
 
   cni.text.other-file:
     component: cni

@@ -20,11 +20,6 @@ supports:
   - strong: seen cni.text.overlay-above-wireguard and seen cni.text.wireguard-below
   - moderate: seen cni.mtu.fragmentation-needed
   - hint: seen cni.mtu.fragmentation-needed and (seen cni.text.df-ping or seen cni.text.mtu)
-  - strong:
-      all:
-        - seen cni.text.large-stall
-        - seen cni.text.mtu or seen cni.net.handshake-stalls or seen cni.mtu.fragmentation-needed
-  - moderate: seen cni.text.large-stall
   - moderate:
       all:
         - seen cni.text.overlay-1500
@@ -35,7 +30,6 @@ supports:
       all:
         - seen cni.text.mtu
         - any:
-            - seen cni.text.large-stall
             - seen cni.net.handshake-stalls
             - seen cni.mtu.fragmentation-needed
             - seen cni.text.overlay-1500
@@ -77,24 +71,12 @@ signatures:
     title: The pasted text mentions a packet size test
     pattern: ping\b.{0,60}-M (?:do|probe|want)|ping\b.{0,40}-s (?:1[2-9]|8|9)\d{2,3}\b|tracepath |--mtu
 
-  cni.text.large-stall:
-    component: network
-    health: degraded
-    title: Large packets stall while small ones get through
-    pattern:
-      - '(?i)(?:small (?:packets?|requests?|responses?|payloads?)|ping)\b.{0,80}\b(?:ok|fine|work\w*|succe\w+|pass\w*)\b.{0,120}\b(?:large|big(?:ger)?|curl|https?|tls|hang\w*|stall\w*|time ?out)'
-      - '(?i)(?:large|big(?:ger)?) (?:packets?|requests?|responses?|payloads?|files?|transfers?)\b.{0,80}\b(?:hang\w*|stall\w*|fail\w*|time ?out|timed out|drop\w*|stuck|never)'
-      - '(?i)(?:-s|size) ?1[0-9]{3}\b.{0,40}(?:100% packet loss|fail|timeout)'
-      - '(?i)(?:hang\w*|stall\w*|stuck)\b.{0,60}\bclient hello'
-      - '(?i)(?:packets?|data|responses?|requests?|body|payloads?|pings?|messages?)\b.{0,60}\b(?:larger?|bigg?er|greater|more|over|above|exceed\w*)\b(?: than| in size)? ?(?:~|about )?1[0-9]{3} ?(?:bytes?|b)\b'
-      - '(?i)\b(?:larger?|bigger|greater|more|over|exceed\w*)(?: than)? ?1[0-9]{3} ?bytes?\b.{0,60}(?:drop\w*|hang\w*|fail\w*|lost|blackhol\w*|data|packet|retransmi\w*)'
-
   cni.text.mtu:
     component: cni
     health: healthy
     title: The pasted text mentions MTU
     in: [cni.agent-log, cni.config]
-    pattern: '(?i)\bMTU\b.{0,60}(?:1[0-4]\d\d|1500|89\d\d|9000|mismatch|too (?:large|big|high)|lower|smaller|reduc|issue|problem|overhead|size|chang)|(?:lower|reduc|chang|set|wrong|different).{0,30}\bMTU\b|veth_mtu|VXLANMTU|ipipMTU|"mtu": *\d+|FLANNEL_MTU'
+    pattern: '(?i)\bmtu[ =:]+(?:1[0-4]\d\d|1500|89\d\d|9000)\b|veth_mtu|VXLANMTU|ipipMTU|"mtu": *\d+|FLANNEL_MTU'
 
   cni.text.overlay-1500:
     component: cni
@@ -122,4 +104,4 @@ signatures:
     health: healthy
     title: Nodes are connected over a VPN with a lower MTU
     in: [cni.agent-log, network.addresses, cni.state]
-    pattern: \bwg\d+\S*:? .{0,60}\bmtu 1(?:[0-3]\d\d|4[0-2]\d)\b|(?i:wireguard|zerotier|tailscale|openvpn)\b.{0,60}(?i:mtu)\b.{0,20}\b1[0-4]\d\d\b
+    pattern: '\bwg\d+\S*:? .{0,60}\bmtu 1(?:[0-3]\d\d|4[0-2]\d)\b'

@@ -8,12 +8,11 @@ why: >-
   the wrong cluster, although each is configured correctly on its own.
 impact: Pod connections time out because replies are routed to the other cluster.
 diagnosis: >-
-  Two nodes have different service account keys but the same --cluster-cidr, and API connections time out.
-  Alternatively, the pasted text or a log reports overlapping cluster CIDRs.
+  Two nodes have different service account keys but the same --cluster-cidr, and API connections time out. Alternatively, Submariner reports
+  overlapping cluster CIDRs.
 supports:
-  - strong: seen cni.text.shared-range
   - strong: certificates.service-account-key-sha256 differs from certificates.service-account-key-sha256 of another node and controller-manager.flag-cluster-cidr same as controller-manager.flag-cluster-cidr of another node and seen network.log.api-timeout
-  - moderate: seen cni.log.clustermesh-overlap
+  - strong: seen cni.log.clustermesh-overlap
 prior: 0.2
 decidedBy: [network.addresses, network.managers]
 steps:
@@ -29,17 +28,8 @@ sources:
   - https://docs.cilium.io/en/stable/network/clustermesh/clustermesh/
 
 signatures:
-  cni.text.shared-range:
-    component: cni
-    health: degraded
-    title: The pasted text says that two clusters share a pod CIDR
-    in: [host.units]
-    pattern:
-      - '(?i)\b(?:both|two|other|another|second|neighbou?r\w*|old) (?:\w+ ){0,2}clusters?\b[^\n]{0,80}\b(?:same|identical|overlap\w*|shares?)\b[^\n]{0,40}\b(?:pod|cluster|cidr|range|subnet|network)'
-      - '(?i)\b(?:same|identical|overlap\w*) (?:pod |cluster )?(?:cidr|range|subnet)s?\b[^\n]{0,60}\b(?:both|two|other|another|second) (?:\w+ )?clusters?'
-
   cni.log.clustermesh-overlap:
     component: cni
     title: Connected clusters have overlapping CIDRs
     in: ['*']
-    pattern: '(?i)(?:clustermesh|submariner|remote cluster)[^\n]*overlap\w*[^\n]*cidr|overlap\w* (?:pod )?cidr[^\n]*(?:remote )?cluster'
+    pattern: 'CIDR \S+ in cluster \S+ overlaps with cluster '

@@ -113,7 +113,6 @@ signatures:
       - '(?:spec|Spec)\.[Pp]odCIDRs?[^\n]*(?:not set|empty|missing|nil)'
       - 'has no (?:pod ?)?CIDR\b'
       - 'not have (?:a )?pod ?CIDR'
-      - 'without (?:a )?pod ?CIDR'
       - 'getting podcidr[^\n]*not'
       - 'empty podCIDR'
       - '[Ww]aiting for[^\n]*pod ?CIDR'

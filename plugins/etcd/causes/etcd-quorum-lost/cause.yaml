@@ -17,7 +17,6 @@ diagnosis: The etcd cluster has multiple members, and no more than half of them 
 proof: etcd.quorum is false and etcd.members above 1
 excludedBy: etcd.quorum is true
 supports:
-  - strong: seen etcd.text.two-of-three-gone
   - moderate: seen etcd.log.status-row-unhealthy 2 times
   - hint: seen etcd.log.status-row-unhealthy
   - strong:
@@ -91,11 +90,3 @@ signatures:
     title: ComponentStatus shows an etcd member as Unhealthy
     in: ['*']
     pattern: ^etcd-\d+ +Unhealthy\b
-
-  etcd.text.two-of-three-gone:
-    component: etcd
-    title: Two of three control plane nodes are down
-    in: [host.units]
-    pattern:
-      - '(?i)\b(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,120}\b(?:shut|switch|turn|power|took|stop|kill|lost|fail)\w*[^\n]{0,60}\b(?:two|2|another|second)\b'
-      - '(?i)\b(?:two|2) (?:out )?of (?:the |my |our )?(?:3|three) (?:control[- ]planes?|masters?|servers?|etcd)\b[^\n]{0,60}\b(?:down|off|gone|dead|lost|failed)\b'

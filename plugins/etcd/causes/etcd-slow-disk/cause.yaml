@@ -34,7 +34,6 @@ excludedBy:
     - host.pressure-cpu at least 40 and host.pressure-io below 10
     - host.pressure-cpu at least 60 and host.pressure-io below 40
 supports:
-  - moderate: seen etcd.log.slow-counted
   - hint: seen apiserver.log.crawling
   - hint: seen etcd.log.slow-seconds
   - moderate: seen etcd.log.sync-of-seconds 2 times within 10 minutes
@@ -87,12 +86,6 @@ signatures:
     health: degraded
     title: etcd request took a second or more
     pattern: took too long \((?:[1-9]\d*(?:\.\d+)?s|\d+m\S*)\) to execute|took too long[^\n]{0,40}"took":"(?:[1-9]\d*(?:\.\d+)?s|\d+m\S*)"
-
-  etcd.log.slow-counted:
-    component: etcd
-    title: Hundreds of etcd requests took too long
-    in: [etcd.log]
-    pattern: 'took too long\b[^\n]{0,60}\b[\d,]*\d{3} (?:lines|times|entries)|\b[\d,]*\d{3} (?:lines|times|entries)\b[^\n]{0,60}took too long'
 
   etcd.log.sync-of-seconds:
     component: etcd

@@ -68,7 +68,6 @@ signatures:
       - 'unset sysctl br-nf-call'
       - '[Ff]ailed to check br_netfilter'
       - 'reply from unexpected source: \S+#53, expected'
-      - 'br_netfilter[^\n]*(?:not loaded|is missing)'
       - 'net\.ipv4\.ip_forward ?= ?0\b'
       - 'net\.bridge\.bridge-nf-call-iptables ?= ?0\b'
       - 'IPv4 forwarding is (?:disabled|off)'

@@ -13,14 +13,9 @@ why: >-
   All servers were down at once. Before starting its datastore, each server requests certificates or data from another, and exits if none responds.
   Older k3s and RKE2 releases cannot recover automatically; newer ones read local data first.
 impact: After a full cluster shutdown, no server starts and the API stays unavailable.
-diagnosis: >-
-  After all k3s or RKE2 servers were down, one keeps waiting for its datastore. Alternatively, a server exits at startup because another is
-  unreachable.
+diagnosis: A k3s or RKE2 server exits at startup because another is unreachable.
 supports:
   - strong: seen etcd.log.asks-others-first
-  - hint: seen host.text.all-were-off
-  - if: seen host.text.all-were-off and (seen host.text.of-k3s or seen host.text.of-rke2) and seen etcd.log.store-untested
-    weight: 1.2
 prior: 0.3
 decidedBy: [kubelet.installed, host.system]
 steps:
@@ -51,10 +46,3 @@ signatures:
     pattern:
       - 'level=fatal msg=\\*"(?:starting kubernetes: )?(?:preparing server: )?(?:failed to (?:get CA certs|validate server configuration|bootstrap cluster data)[^\n]*)?(?:Get |https://)[^\n]*(?:/cacerts|/v1-(?:k3s|rke2)/server-bootstrap)[^\n]*(?:{term.unreachable}|503)'
       - 'level=fatal msg=\\*"[^\n]*failed to get CA certs: [^\n]*(?:connection refused|no route to host|i/o timeout|deadline exceeded|Client\.Timeout)'
-
-  host.text.all-were-off:
-    component: etcd
-    health: degraded
-    title: All nodes were down at the same time
-    in: [host.units]
-    pattern: '(?i)\b(?:all|whole|every|three|3) (?:\w+ ){0,3}(?:servers?|nodes?|machines?|cluster)\b[^\n]{0,40}(?:rebooted|shut down|powered off|restarted|power (?:outage|failure|cut))|power (?:outage|failure|cut)'

@@ -9,13 +9,9 @@ why: >-
   k3s, RKE2, MicroK8s, and k0s bundle their own networking, datastore, and binaries. Some releases have known
   regressions that adjacent releases do not, which can look like a configuration problem.
 impact: Depending on the bug, the service crashes or its bundled networking or datastore fails.
-diagnosis: >-
-  Any of the following: the Kubernetes distribution's process panics; the problem does not occur in another release; an affected k3s release runs with
-  an old iptables version.
+diagnosis: The Kubernetes distribution's process panics, or an affected k3s release runs with an old iptables version.
 supports:
   - strong: seen host.text.distribution-known-bad and seen host.text.old-iptables
-  - strong: seen host.text.other-distribution-version
-  - hint: seen host.text.older-is-well
   - strong: seen host.log.distribution-panics
 contradicts:
   - strong: seen etcd.log.corrupt
@@ -55,13 +51,3 @@ signatures:
     title: Old iptables version
     in: [host.units]
     pattern: '\biptables v1\.(?:[0-7]|8\.[0-4])\b'
-
-  host.text.other-distribution-version:
-    component: host
-    health: degraded
-    title: The problem does not occur in another release of the distribution
-    in: [host.units]
-    pattern:
-      - '(?i)(?:downgrad\w+|roll\w* back|revert\w*|went back|going back|upgrad\w+|updat\w+)[^\n]{0,40}\bv?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)\S*[^\n]{0,60}(?:fix|solve|help|work|resolve|well|fine)'
-      - '(?i)(?:works?|worked|fine|ok) (?:with|on|in) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)'
-      - '(?i)(?:broken|regression|fails?|stopped working) (?:since|with|in|after) v?1\.\d+\.\d+\+(?:k3s|rke2r|k0s)'

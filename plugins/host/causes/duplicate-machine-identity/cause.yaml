@@ -45,9 +45,9 @@ signatures:
   host.log.identities-compared:
     component: host
     health: degraded
-    title: The text mentions cloned nodes or a node ID check
+    title: Node IDs were compared
     in: ['*']
-    pattern: grep (?:-\w+ )*"?(?:system ?UUID|UUID|machineID|product_uuid)\b|\b[Cc]loned (?:the |these |my )?(?:machines?|VMs?|nodes?|hosts?|template)|\b(?:machines?|VMs?|nodes?) (?:were|was|are) cloned
+    pattern: 'grep (?:-\w+ )*"?(?:system ?UUID|UUID|machineID|product_uuid)\b'
 
   host.log.same-identity:
     component: host
@@ -58,9 +58,6 @@ signatures:
       - 'Multiple connections to \S+ added to \S+'
       - 'cannot connect to ourself'
       - 'received packet on \S+ with own address as source address'
-      - 'duplicate (?:machine[ -]?id|product[_ ]uuid|MAC address|system UUID)'
-      - '(?:same|identical) (?:/etc/)?(?:machine[ -]?id|product_uuid|MAC)'
-      - '(?:machine[ -]?ids?|product_uuids?|MAC addresse?s?|system ?UUIDs?)\b[^\n]{0,30}\b(?:(?:is|are|was|were) (?:all )?(?:the same|identical|equal|duplicated?)|not unique)'
       - 'IP allocation was seeded by different peers'
       - 'DAD: [^\n]*duplicate address'
       - 'machine id [0-9a-f-]+ is not unique'

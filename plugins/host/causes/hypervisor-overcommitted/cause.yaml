@@ -34,4 +34,4 @@ signatures:
     component: host
     title: CPU steal time is high
     in: ['*']
-    pattern: '%?Cpu\S*:? [^\n]*[ ,](?:[1-9]\d|100)[.,]\d+ ?%? ?st\b|(?i)\bsteal(?: time)?\b[^\n]{0,20}\b(?:[2-9]\d|1\d\d?) ?(?:%|percent)'
+    pattern: '%?Cpu\S*:? [^\n]*[ ,](?:[1-9]\d|100)[.,]\d+ ?%? ?st\b'

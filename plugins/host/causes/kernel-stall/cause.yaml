@@ -13,13 +13,10 @@ why: >-
   expired leases, and leader loss seen after the reboot are only symptoms; the cause is in the previous boot's kernel
   log.
 impact: The node freezes and may become NotReady. Leases expire, leader elections are lost, and pods restart.
-diagnosis: >-
-  The kernel log shows a lockup or RCU stall in the last 24 hours. Hung tasks and reported freezes are supporting
-  evidence.
+diagnosis: The kernel log shows a lockup or RCU stall in the last 24 hours. Hung tasks are supporting evidence.
 supports:
   - strong: seen host.log.stall within 1440 minutes
   - strong: seen host.log.stall-more within 1440 minutes
-  - moderate: seen host.text.freezes
   - hint: seen host.log.hung-task
 contradicts:
   - moderate: host.steal-percent at least 10
@@ -43,10 +40,3 @@ signatures:
     title: Kernel reported a stall or lockup
     in: ['*']
     pattern: 'rcu[^\n]{0,30}detected (?:expedited )?stalls? on CPUs|rcu\w* kthread (?:starved|timer wakeup)|watchdog: BUG: soft lockup|detected hard LOCKUP|Kernel panic - not syncing: (?:softlockup|hung_task|Hard LOCKUP)'
-
-  host.text.freezes:
-    component: host
-    health: degraded
-    title: The entire node freezes
-    in: [host.units]
-    pattern: '(?i)(?:node|machine|server|pi|box|host) (?:\w+ ){0,3}(?:keeps |kept |randomly |completely )?(?:freez|froze|hangs? up|hung|locks? up)\w*'

@@ -15,7 +15,6 @@ diagnosis: The running kernel version has a known bug.
 proof: check host.kernel-known-bad is failed
 supports:
   - strong: seen host.log.kernel-mark
-  - moderate: seen host.text.older-kernel-is-well
   - moderate: seen host.log.kernel-oops
   - moderate: seen host.log.unregister-netdevice
   - moderate: seen host.log.unregister-netdevice and seen host.log.kernel-310
@@ -39,20 +38,3 @@ signatures:
     title: ip6tables MARK target is unavailable
     in: ['*']
     pattern: 'Extension MARK revision \d not supported, missing kernel module|ip6?tables(?:-restore)? v[\d.]+ \((?:nf_tables|legacy)\): unknown option \\*"--(?:xor-mark|set-xmark|set-mark)'
-
-  host.text.older-kernel-is-well:
-    component: host
-    health: degraded
-    title: The problem does not occur with a different kernel
-    in: [host.units]
-    pattern:
-      - '(?i)(?:downgrad\w+|revert\w*|roll\w* back|boot\w*|switch\w*|going back|went back)[^\n]{0,40}\bkernel\b[^\n]{0,80}(?:fix|solve|help|work|gone|well|fine|resolve)'
-      - '(?i)\b(?:old|older|previous) kernel\b[^\n]{0,40}(?:works|fixes|fixed|is fine|is well|solves)'
-      - '(?i)(?:since|after) (?:the |a |an )?(?:latest |last |new )?kernel (?:update|upgrade)'
-
-  host.text.older-is-well:
-    component: host
-    health: degraded
-    title: The problem does not occur in an older version
-    in: [host.units]
-    pattern: '(?i)\bdowngrad\w+[^\n]{0,60}(?:fix|solve|help|work|resolve)|(?:works|worked|fine) (?:with|on|in) (?:the )?(?:previous|older) (?:version|release)'

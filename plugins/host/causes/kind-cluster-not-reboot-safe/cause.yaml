@@ -10,7 +10,7 @@ why: >-
   restarts only since 0.8, for single-node clusters.
 impact: After Docker or the host restarts, the kind cluster's API is unreachable or its nodes are NotReady.
 diagnosis: >-
-  The nodes are containers created by kind. After a restart, errors began to appear: connection refused, no route, or a
+  docker ps shows that the kind node containers were stopped or recently restarted, and there are errors: connection refused, no route, or a
   certificate name mismatch.
 supports:
   - strong: seen host.text.kind-node and seen host.text.restarted and (seen apiserver.log.client-refused or seen apiserver.log.refused or seen network.log.no-route or seen certificates.log.wrong-name)
@@ -41,7 +41,7 @@ signatures:
 
   host.text.restarted:
     component: host
-    health: degraded
-    title: The problem began after a restart
+    health: healthy
+    title: A kind node container was stopped or recently restarted
     in: [host.units]
-    pattern: '(?i)\b(?:after|since|once|when)\b[^\n]{0,40}\b(?:re-?boot\w*|restart\w*|(?:shut|turn)\w* (?:down|off))\b|\b(?:re-?booted|restarted) (?:my |the )?(?:laptop|machine|docker|pc|mac|workstation|computer)'
+    pattern: 'kindest/node.* (?:hours|days|weeks|months) ago +(?:Up (?:\d+ (?:seconds|minutes)|About a minute)|Exited \()'

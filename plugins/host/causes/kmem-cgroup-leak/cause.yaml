@@ -50,4 +50,4 @@ signatures:
     component: host
     title: A cgroup is running out of kernel memory (kmem)
     in: ['*']
-    pattern: 'SLUB: Unable to allocate memory on node|cat \S*memory\.kmem\.slabinfo|cgroup\.memory=nokmem|kmem[^\n]{0,40}(?:leak|accounting)'
+    pattern: 'SLUB: Unable to allocate memory on node|cat \S*memory\.kmem\.slabinfo|cgroup\.memory=nokmem'

@@ -37,7 +37,7 @@ signatures:
     component: host
     title: runc has an unmet libseccomp dependency
     in: ['*']
-    pattern: 'undefined symbol: seccomp_\w+|symbol lookup error: \S*(?:runc|crun).*seccomp|libseccomp\.so\.2: (?:version|cannot open)|[Rr]equires:? libseccomp ?\(?>= ?2\.[3-9]|libseccomp[^\n]{0,40}(?:is too old|too old|too low)|libseccomp version[^\n]{0,40}(?:required|at least)'
+    pattern: 'undefined symbol: seccomp_\w+|symbol lookup error: \S*(?:runc|crun).*seccomp|libseccomp\.so\.2: (?:version|cannot open)|[Rr]equires:? libseccomp ?\(?>= ?2\.[3-9]|libseccomp version[^\n]{0,40}(?:required|at least)'
 
   host.log.libseccomp-old-version:
     component: host

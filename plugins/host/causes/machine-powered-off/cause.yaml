@@ -41,7 +41,6 @@ signatures:
       - '^\S+\s+(?:poweroff|aborted|saved) \((?:virtualbox|libvirt|vmware_desktop)\)'
       - '^State: +powered off'
       - '^\S+ +Stopped +-- +'
-      - '(?i:\b(?:machine|node|vm|host|box|server)\b[^\n:"]{0,30}\b(?:is|was|were) (?:powered|switched|turned) off\b|\b(?:vm|instance|droplet) (?:was|had been) (?:deleted|terminated))'
       - '\b(?:instance|VM)\b[^\n]{0,20}\b(?:TERMINATED|STOPPED|SHUTOFF)\b'
 
   host.log.host-unreachable:

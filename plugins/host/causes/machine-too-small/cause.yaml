@@ -39,7 +39,7 @@ signatures:
     health: degraded
     title: Node has only 1 CPU or 1 GB of memory
     in: ['*']
-    pattern: 'WARNING (?:NumCPU|Mem)\]: |ignore-preflight-errors[= ]\S*(?:NumCPU|Mem)|\bt[234]g?\.(?:nano|micro)\b|\b[ef][12]-micro\b|^Mem: +(?:[1-9]\d\d(?:Mi?)?|0[.,]\dGi?) |(?i:\b(?:512 ?mi?b?|1 ?gi?b?) (?:of )?(?:ram|memory)\b|\b(?:1|one|single) v?(?:cpu|core)\b[^:]|\bpi zero\b)'
+    pattern: 'WARNING (?:NumCPU|Mem)\]: |ignore-preflight-errors[= ]\S*(?:NumCPU|Mem)|\bt[234]g?\.(?:nano|micro)\b|\b[ef][12]-micro\b|^Mem: +(?:[1-9]\d\d(?:Mi?)?|0[.,]\dGi?) |(?i:\bpi zero\b)'
 
   host.log.too-small:
     component: host

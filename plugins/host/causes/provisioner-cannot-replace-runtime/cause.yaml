@@ -36,7 +36,6 @@ signatures:
       - 'problem with installed package (?:podman|buildah|runc|containerd|docker)'
       - 'containerd\.io : (?:Conflicts|Breaks): (?:containerd|runc)'
       - 'trying to overwrite \S*/(?:containerd|runc|ctr)\S*, which is also in package'
-      - '(?:Switching|[Cc]hang\w+|[Mm]igrat\w+) (?:the )?container (?:engine|manager|runtime)[^\n]{0,40}(?:not supported|is not possible|refus|fail)'
       - '/(?:containerd\S*|runc|dockerd|crio)\W{0,3}: [Tt]ext file busy'
       - '[Tt]ext file busy\W{0,5}\S*/(?:containerd|runc|dockerd|crio)'
       - 'docker-ce : Depends: containerd\.io[^\n]*not going to be installed'

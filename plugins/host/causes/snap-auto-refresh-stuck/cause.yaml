@@ -34,7 +34,7 @@ signatures:
     component: host
     title: Snap refresh is in progress
     in: ['*']
-    pattern: 'snap \\*"\S+\\*" has \\*"(?:auto-)?refresh\S*\\*" change in progress|^\d+ +(?:Doing|Abort|Undoing|Hold) +\S.*(?:[Aa]uto-refresh|[Rr]efresh) snaps? |(?:Copy|Remove|Stop|Start) snap \\*"microk8s\\*"[^\n]*(?:hang|stuck|timeout)'
+    pattern: 'snap \\*"\S+\\*" has \\*"(?:auto-)?refresh\S*\\*" change in progress|^\d+ +(?:Doing|Abort|Undoing|Hold) +\S.*(?:[Aa]uto-refresh|[Rr]efresh) snaps? |(?:Copy|Remove|Stop|Start) snap \\*"microk8s\\*"[^\n]*timeout'
 
   host.log.snap-disabled:
     component: host

@@ -10,10 +10,9 @@ why: >-
   SD cards and USB flash drives wear out under constant writes from etcd, the k3s database, and logs. They slow down
   first, then corrupt files or disappear until reinserted.
 impact: The datastore slows down, then files are corrupted or the device disappears and the node goes down.
-diagnosis: The kernel log shows MMC or USB storage errors, or replacing the card resolves the problem.
+diagnosis: The kernel log shows MMC or USB storage errors.
 supports:
   - strong: seen host.log.card
-  - strong: seen host.text.card-replaced
   - hint: seen host.log.input-output
 prior: 0.35
 decidedBy: [host.kernel-log, host.storage]
@@ -38,10 +37,3 @@ signatures:
       - '(?:I/O error,? (?:on )?dev(?:ice)? |EXT4-fs error \(device |JBD2: [^\n]*)mmcblk'
       - 'uas_eh_abort_handler'
       - 'Buffer I/O error on dev mmcblk'
-
-  host.text.card-replaced:
-    component: host
-    health: degraded
-    title: Replacing the SD card fixed the problem
-    in: [host.units]
-    pattern: '(?i)(?:replac\w+|new|swapp\w+|another|different|faulty|bad|broken|dying|worn) (?:the |my |an? )?(?:micro ?)?sd[ -]?card'

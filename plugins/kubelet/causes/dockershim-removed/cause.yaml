@@ -48,7 +48,6 @@ signatures:
     pattern:
       - 'unsupported CRI runtime: \\*"docker\\*"'
       - 'unknown flag: --(?:docker-endpoint|docker)\b'
-      - 'dockershim (?:is|was|has been) (?:removed|no longer)'
       - 'level=fatal[^\n]*flag provided but not defined: -docker\b'
       - 'Using the docker container runtime requires'
       - 'minikube[^\n]*cri-dockerd[^\n]*not (?:found|installed)'
@@ -56,7 +55,6 @@ signatures:
       - '--docker is no longer supported'
       - 'container-runtime requires cri-dockerd'
       - 'Unit file cri-docker\.s\w+ does not exist'
-      - '(?:[Dd]ocker(?:shim)?|--container-runtime=docker)[^\n]{0,30}(?:is not|no longer) supported[^\n]{0,40}1\.24'
 
   kubelet.text.without-dockershim:
     component: kubelet

@@ -24,7 +24,6 @@ excludedBy: kubelet.server matches ":6443$" and network.port-owner[6443] exists
 supports:
   - {if: seen kubelet.log.local-api-refused, weight: 0.4}
   - {if: seen kubelet.text.local-server and seen kubelet.log.local-api-refused, weight: 2}
-  - hint: seen kubelet.text.on-worker and seen kubelet.log.local-api-refused
   - if: seen kubelet.log.worker-asks-itself
     weight: 1.8
 contradicts:
@@ -64,10 +63,3 @@ signatures:
     title: kubelet.conf points to localhost
     in: [host.units]
     pattern: '^\s*server: https://(?:127\.0\.0\.1|localhost|\[::1\]):\d+'
-
-  kubelet.text.on-worker:
-    component: kubelet
-    health: healthy
-    title: The node is a worker
-    in: [host.units]
-    pattern: '(?i)\bon (?:the |a |one |my )?(?:\w+ )?worker\b|\bworkers? (?:node )?(?:is |are |stays? |never )'

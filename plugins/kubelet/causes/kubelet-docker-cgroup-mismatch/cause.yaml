@@ -78,4 +78,4 @@ signatures:
     component: kubelet
     title: The kubelet does not respond to the kubeadm health check
     in: [kubelet.installed]
-    pattern: (?:localhost|127\.0\.0\.1|\[::1\]):10248[^\n]*(?:connection refused|context deadline exceeded)|[Tt]he kubelet is not running[^\n]*[^\n ]|kubelet isn't running or healthy
+    pattern: '(?:localhost|127\.0\.0\.1|\[::1\]):10248[^\n]*(?:connection refused|context deadline exceeded)|kubelet isn''t running or healthy'

@@ -14,8 +14,6 @@ diagnosis: >-
 proof: check kubelet.known-bad is failed
 supports:
   - strong: seen kubelet.log.closed-connection
-  - moderate: seen kubelet.text.restart-helps
-  - hint: seen host.text.older-is-well
   - strong: seen kubelet.log.panics
 prior: 0.2
 decidedBy: [kubelet.version, kubelet.journal]
@@ -42,10 +40,3 @@ signatures:
     title: The kubelet is using a closed connection
     in: ['*']
     pattern: '(?:[Ee]rror (?:updating|getting) node|node lease|node status|[Ff]ailed to (?:list|watch))[^\n]*use of closed network connection'
-
-  kubelet.text.restart-helps:
-    component: kubelet
-    health: degraded
-    title: Only a kubelet restart helps, and only temporarily
-    in: ['*']
-    pattern: '(?i)(?:only|until|after) (?:a |an |i |we )?restart(?:ing|ed)? (?:of )?(?:the )?kubelet[^\n]{0,60}(?:again|ready|help|fix|work)'

@@ -52,6 +52,6 @@ signatures:
   kubelet.text.joined-before:
     component: kubelet
     health: degraded
-    title: The node was previously in a cluster
+    title: kubeadm reset was run
     in: [host.units]
-    pattern: '(?i)\b(?:re-?join\w*|joined (?:\w+ )?before|earlier (?:join|cluster|install\w*)|previous(?:ly)? (?:join\w*|cluster|install\w*)|old cluster|kubeadm reset)\b'
+    pattern: '\bkubeadm reset\b'

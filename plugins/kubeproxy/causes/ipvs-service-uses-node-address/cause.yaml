@@ -9,8 +9,6 @@ why: 'In IPVS mode, every node assigns all external and load balancer IPs to kub
 impact: Other nodes cannot reach the node whose address the Service uses.
 diagnosis: An address on kube-ipvs0 is the primary address of another node.
 proof: &captured kube-proxy.ipvs-address same as network.primary-address of another node
-supports:
-  - moderate: seen kube-proxy.text.ipvs-addresses and seen kube-proxy.text.external-address
 prior: 0.3
 decidedBy: [network.addresses]
 steps:
@@ -36,11 +34,3 @@ facts:
     type: text
     from: [network.addresses]
     pattern: '^\d+: (?:e|bond|team|vlan)\S* +inet (?P<subject>(?P<value>[\d.]+))/[12]?\d .*scope global [^s]'
-
-signatures:
-  kube-proxy.text.external-address:
-    component: network
-    health: healthy
-    title: 'A Service has an external IP address'
-    in: [host.units]
-    pattern: '(?i)(?:external ?IPs?|load ?balancer ?IP)\b.{0,60}\b(?:node|master|host|VIP)'

@@ -14,7 +14,6 @@ diagnosis: >-
 supports:
   - {if: seen network.log.no-route and seen network.text.curl-is-answered, weight: 3.5}
   - {if: seen network.log.no-route and seen network.text.macos, weight: 1.5}
-  - strong: seen network.text.local-network-privacy
 prior: 0.4
 explains: [workloads]
 decidedBy: [network.connect]
@@ -36,18 +35,11 @@ signatures:
     health: healthy
     title: curl gets a response from the API server
     in: [host.units]
-    pattern: '^\s*"(?:major|gitVersion)": "|(?i)\bcurl\b[^\n]{0,60}\b(?:works|is answered|answers|succeeds|is fine|gets? (?:an |the )?answer)'
+    pattern: '^\s*"(?:major|gitVersion)": "'
 
   network.text.macos:
     component: network
     health: healthy
     title: The workstation runs macOS
     in: [host.units]
-    pattern: '\b(?:macOS|MacBook|Mac ?[Mm]ini|Sequoia|Tahoe|Apple Silicon|darwin/(?:arm64|amd64))\b|\bmy Mac\b'
-
-  network.text.local-network-privacy:
-    component: network
-    health: degraded
-    title: The pasted text mentions the Local Network permission
-    in: [host.units]
-    pattern: '(?i)\blocal network (?:privacy|permission|access)\b'
+    pattern: '\b(?:macOS|MacBook|Mac ?[Mm]ini|Sequoia|Tahoe|Apple Silicon|darwin/(?:arm64|amd64))\b'

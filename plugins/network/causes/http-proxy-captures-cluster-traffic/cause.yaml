@@ -231,7 +231,7 @@ signatures:
     health: degraded
     title: A proxy is configured
     in: [host.units]
-    pattern: '(?i)(?:^|[\s\"''=/])(?:export )?https?_proxy[\"'']?\s*[:=]|name: \"?https?_proxy|--proxy[= ]https?://|\bsquid\b|(?:corporate|http) proxy'
+    pattern: '(?i)(?:^|[\s\"''=/])(?:export )?https?_proxy[\"'']?\s*[:=]|name: \"?https?_proxy|--proxy[= ]https?://|\bsquid\b'
 
   network.log.proxy-warning:
     component: network

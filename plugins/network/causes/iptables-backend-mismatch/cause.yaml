@@ -60,7 +60,7 @@ signatures:
     health: degraded
     title: The pasted text mentions an iptables backend
     in: [host.units]
-    pattern: update-alternatives --(?:set|config) ip6?tables|FELIX_IPTABLESBACKEND|iptablesBackend|iptables-wrapper|(?:chains?|rules?) [^\n]*(?:legacy)[^\n]{0,40}(?:nft|nf_tables)|(?:nft|nf_tables)[^\n]{0,40}(?:and|vs|versus)[^\n]{0,20}legacy
+    pattern: 'update-alternatives --(?:set|config) ip6?tables|FELIX_IPTABLESBACKEND|iptablesBackend|iptables-wrapper'
 
   firewall.log.first-nft:
     component: firewall

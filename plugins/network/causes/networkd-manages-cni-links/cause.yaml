@@ -52,4 +52,4 @@ signatures:
     health: degraded
     title: The pasted text mentions systemd-networkd or udev
     in: [host.units]
-    pattern: '(?i)systemd-networkd(?:[^\[\w]|$)|\bforeign rout(?:es?|ing)\b|\bnetworkctl\b|Network File: +/|ManageForeignRout\w+|/etc/systemd/network/|/run/systemd/network/|MACAddressPolicy|99-default\.link'
+    pattern: '(?i)systemd-networkd(?:[^\[\w]|$)|\bnetworkctl\b|Network File: +/|ManageForeignRout\w+|/etc/systemd/network/|/run/systemd/network/|MACAddressPolicy|99-default\.link'

@@ -34,11 +34,9 @@ excludedBy: network.advertise-address is missing and certificate.names-complete[
 supports:
   - hint:
       all: [seen apiserver.log.client-refused, seen apiserver.log.loopback-refused, seen kubelet.log.node-not-found]
-  - moderate: seen network.log.ip-changed and seen certificates.log.wrong-name
   - hint: seen apiserver.log.client-refused and seen kubelet.log.node-not-found
   - strong: seen apiserver.log.own-probe-unreachable
   - moderate: seen network.log.node-ip-missing within 10 minutes
-  - moderate: seen network.log.ip-changed
   - strong: network.advertise-address is missing
   - strong: seen network.log.address-missing within 10 minutes
   - moderate: seen etcd.log.address within 10 minutes

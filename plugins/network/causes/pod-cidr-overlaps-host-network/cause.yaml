@@ -66,11 +66,9 @@ signatures:
     title: The pod CIDR overlaps another network
     in: ['*']
     pattern:
-      - 'overlaps? with (?:an )?(?:existing route|host|the host|node|network|another|(?:the )?service|\S+ on host)'
-      - '(?:pod|cluster|service)[ -]?(?:network|CIDR|cidr|subnet|range)[^\n]*(?:overlap|conflict)'
-      - '(?:conflicts?|collid\w+) with (?:the )?(?:host|node|LAN|local|existing|my)[^\n]{0,30}(?:network|route|subnet|CIDR)'
-      - '[Nn]etwork \S+ overlaps'
-      - 'cidr \S+ (?:overlaps|conflicts)'
+      - 'overlaps with (?:existing route|\S+ on host)'
+      - '[Nn]etwork \S+/\d+ overlaps'
+      - 'cidr \S+/\d+ (?:overlaps|conflicts)'
 
   network.log.service-range-given:
     component: network

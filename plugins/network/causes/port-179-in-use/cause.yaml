@@ -68,4 +68,3 @@ signatures:
       - 'Error: No listening socket'
       - '(?:listen|bind)\S*.{0,40}:179\b.{0,60}(?:address already in use|in use)'
       - 'Socket error: bind: Address (?:already )?in use'
-      - 'port 179 (?:is )?(?:already )?(?:in use|taken|occupied|used)'

@@ -26,8 +26,6 @@ proof:
     - any: [seen network.log.no-route within 30 minutes, seen network.log.api-timeout within 30 minutes, seen kubelet.log.api-refused within 30 minutes]
 
 supports:
-  - strong: seen network.text.stale-hosts
-  - moderate: seen network.text.hosts-differs and seen network.log.no-route
   - if: seen network.text.hosts-shown and seen network.log.api-no-route
     weight: 1.3
 prior: 0.35
@@ -50,17 +48,3 @@ signatures:
     title: The output includes /etc/hosts
     in: [host.units]
     pattern: '(?:cat|grep \S+) /etc/hosts\b'
-
-  network.text.stale-hosts:
-    component: network
-    health: degraded
-    title: The hosts file has a stale entry
-    in: [host.units]
-    pattern: '(?i)\b(?:old|stale|wrong|outdated|forgotten|leftover|former|previous)\b[^\n]{0,50}(?:/etc/hosts|\bhosts file\b)|(?:/etc/hosts|\bhosts file\b)[^\n]{0,60}\b(?:old|stale|wrong|outdated|still|forgotten|former|previous)\b'
-
-  network.text.hosts-differs:
-    component: network
-    health: degraded
-    title: A hostname resolves differently on this host than on the others
-    in: [host.units]
-    pattern: '(?i)(?:resolv\w+|nslookup|dig|dns|name server|name)[^\n]{0,80}(?:right|correct|new|good) (?:address|ip)'

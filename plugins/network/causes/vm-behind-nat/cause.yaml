@@ -11,11 +11,10 @@ why: >-
 impact: >-
   The node joins, but its kubelet, etcd member and pods are unreachable from other nodes. kubectl logs and exec fail.
 diagnosis: >-
-  The node is behind NAT, and connections to its private IP address fail. Alternatively, etcd or the API server cannot
-  bind a public address because it is not on any interface.
+  One node is registered with a public IP address, and connections to the private address of another fail. Alternatively, etcd or the API server
+  cannot bind a public address because it is not on any interface.
 supports:
-  - strong: seen network.text.behind-nat and (seen network.log.kubelet-unreachable or seen network.log.no-route or seen network.log.api-timeout)
-  - moderate: seen network.text.behind-nat
+  - {if: seen network.text.public-address and seen network.log.kubelet-unreachable, weight: 3}
   - moderate: seen network.log.public-not-here
   - if: seen network.log.public-not-here and (seen network.text.public-address or seen network.text.advertised-at-init)
     weight: 4
@@ -48,16 +47,9 @@ signatures:
   network.text.public-address:
     component: network
     health: healthy
-    title: The pasted text mentions a public IP address
-    in: [host.units]
-    pattern: '(?i)\b(?:public|elastic|floating|external) (?:ip|address)|公网'
-
-  network.text.behind-nat:
-    component: network
-    health: degraded
-    title: The node is behind NAT
-    in: [host.units]
-    pattern: '(?i)\bbehind (?:a |an |the |my |cg-?|carrier[ -]grade )?(?:\w+ )?(?:nat|cgnat|router)\b|\b(?:nat(?:ted)?|private) (?:ip|address|network)\b[^\n]{0,60}\b(?:public|external|outside|other)\b|\b(?:different|two) (?:cloud )?(?:providers|clouds|networks|sites)\b|\bNAT (?:network|adapter|mode)\b'
+    title: A node is registered with a public IP address
+    in: ['*']
+    pattern: '^\S+ +(?:Not)?Ready\S* +\S+ +\S+ +v1\.\S+ +(?:[2-9]|1[1-9]|[2-9]\d|10[1-9]|12[0-689]|1[13-68]\d|17[013-9]|19[013-9]|2[0-2]\d)\.\d+\.\d+\.\d+ '
 
   network.log.kubelet-unreachable:
     component: network

@@ -49,28 +49,28 @@ signatures:
     health: degraded
     title: The node is a virtual machine
     in: [host.units]
-    pattern: (?i)\b(?:vmware|esxi?|vsphere|vcenter|nsx(?:-t|-v)?|vmxnet3|nutanix|hyper-?v|ovirt|rhev|openstack|proxmox)\b|port[- ]security
+    pattern: '(?i)\b(?:vmware|esxi?|vsphere|vcenter|nsx(?:-t|-v)?|vmxnet3|nutanix|hyper-?v|ovirt|rhev|openstack|proxmox)\b|port[-_]security'
 
   network.log.one-way:
     component: network
     health: degraded
     title: Packets are sent but not received
     in: ['*']
-    pattern: 0 packets captured|0 packets received|100% packet loss|(?:only|no) (?:outgoing|incoming|replies|reply|response)|never (?:arrives?|reach\w*)|not (?:arriv\w+|reach\w*)|does(?:n't| not) (?:arrive|reach)
+    pattern: '0 packets captured|0 packets received|100% packet loss'
 
   network.log.receive-offload:
     component: network
     health: degraded
     title: The pasted text mentions receive offload (GRO, LRO)
     in: ['*']
-    pattern: '(?:generic|large)-receive-offload: |\b(?:GRO|LRO)\b[^\n]{0,40}\b(?:on|off|disabl\w+|turn\w*)\b'
+    pattern: '(?:generic|large)-receive-offload: '
 
   network.log.send-offload:
     component: network
     health: degraded
     title: The pasted text mentions transmit offload
     in: ['*']
-    pattern: tx-checksum|\btx (?:off|on)\b|tx-udp_tnl|checksum offload
+    pattern: 'tx-checksum|\btx (?:off|on)\b|tx-udp_tnl'
 
   network.log.vxlan-packet:
     component: network

@@ -46,14 +46,14 @@ signatures:
     health: degraded
     title: Inbound checksum errors are increasing
     in: ['*']
-    pattern: (?:Tcp|Udp)?InCsumErrors:? +[1-9]\d\d+|InCsumErrors[^\n]{0,40}(?:increas|grow|ris(?:e|ing)|climb)
+    pattern: '(?:Tcp|Udp)?InCsumErrors:? +[1-9]\d\d+'
 
   network.log.delay-63:
     component: network
     health: degraded
     title: A connection takes 63 seconds to establish
     in: ['*']
-    pattern: 'real\s+1m3\.\d|[Tt]otal(?:: ?| ?= ?| )63\.\d+ ?s|\b63[- ]seconds?\b|(?:curl|wget|request|connection|lookup|nslookup|dig)[^\n]{0,60}(?:in|took|takes|after|for|of|:) ?(?:63|1m3)\.\d+s\b'
+    pattern: 'real\s+1m3\.\d|[Tt]otal(?:: ?| ?= ?| )63\.\d+ ?s'
 
   network.log.no-cksum:
     component: network

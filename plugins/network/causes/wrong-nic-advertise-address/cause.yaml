@@ -104,8 +104,6 @@ signatures:
       - '(?:INTERNAL-IP|InternalIP:?) +10\.0\.2\.15\b'
       - '^\s*(?:- )?address: \"?10\.0\.2\.15\b'
       - '^(?:default +)?kubernetes +10\.0\.2\.15:6443\b'
-      - '\b10\.0\.2\.15\b[^\n]{0,60}\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b'
-      - '\b(?:each|every|all) (?:the )?(?:nodes?|VMs?|machines?)\b[^\n]{0,60}\b10\.0\.2\.15\b'
 
   network.log.nat-interface:
     component: network

@@ -19,8 +19,6 @@ supports:
   - strong: seen runtime.log.runc-reopen
   - strong: seen runtime.log.runc-not-absolute
   - moderate: seen runtime.log.runc-devpts
-  - moderate: seen runtime.log.runc-named
-  - hint: seen host.text.older-is-well
 prior: 0.25
 decidedBy: [runtime.version, runtime.journal]
 steps:
@@ -54,10 +52,3 @@ signatures:
     title: Containers lost terminal access
     in: ['*']
     pattern: 'open /dev/pts/\d+: operation not permitted'
-
-  runtime.log.runc-named:
-    component: runtime
-    health: degraded
-    title: The pasted text mentions the runc version as a possible cause
-    in: ['*']
-    pattern: '(?:[Dd]owngrad\w+|[Rr]oll\w* back|[Rr]evert\w*|[Uu]pdat\w+|[Uu]pgrad\w+) (?:to )?(?:runc|containerd\.io)\b[^\n]{0,80}(?:fix|solve|help|work|broke|fail|hang)'
