@@ -63,6 +63,15 @@ void TestPlainText::stripsAddedFormatting_data()
         "E0112 08:00:00.000001    1720 run.go:74] \"command failed\" err=\"failed to run "
         "Kubelet: running with swap on is not supported, please disable swap or set the "
         "other flag to false\"");
+    row("a quotation that goes on", "level=error msg=\"failed to register\n   network: not supported\"\nHelp",
+        "level=error msg=\"failed to register network: not supported\"\nHelp");
+    row("an error that ends with a colon",
+        "failed to create task: failed to start:\nopen /a:\nnot found\nHelp",
+        "failed to create task: failed to start: open /a: not found\nHelp");
+    row("fields on their own lines", "level=error msg=\"a\" \\\n  id=1\n  error=\"b\"",
+        "level=error msg=\"a\" id=1 error=\"b\"");
+    row("an error as a comment", "kubectl logs a\n# Error from server: Get\n#   x509: bad\n# kubelet",
+        "kubectl logs a\nError from server: Get x509: bad\n# kubelet");
 }
 
 void TestPlainText::stripsAddedFormatting()
@@ -86,6 +95,14 @@ void TestPlainText::keepsCleanText_data()
         << QByteArray("E0112 08:00:00.000001    1720 run.go:74] \"command failed\" err=\"failed to run "
                       "Kubelet: swap is on\"\n"
                       "I have tried all that I could find.\nNothing of it helps, whatever I do.");
+    const QByteArray row =
+        "a41c09e7d2b35       20 seconds ago       Ready      kube-proxy-t6m2w     kube-system    8";
+    QTest::newRow("rows of one width") << QByteArrayList(3, row).join('\n');
+    QTest::newRow("a setting below an error") << QByteArray(
+        "error: failed to run Kubelet: the cgroup driver differs from the runtime\ncgroupDriver: systemd");
+    QTest::newRow("an introduction") << QByteArray("It failed with this error:\ndial tcp: timeout");
+    QTest::newRow("a list of errors") << QByteArray("error: some errors occurred:\n\t[ERROR Swap]: on");
+    QTest::newRow("a record that a pager cut") << QByteArray("level=error msg=\"a b>\nlevel=info msg=\"c>");
     QTest::newRow("two hyphens in prose") << QByteArray("It fails \xE2\x80\x94 always.");
 }
 
