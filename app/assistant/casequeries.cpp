@@ -7,6 +7,7 @@
 #include "core/json.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
+#include "knowledge/runbookindex.h"
 #include "kube/containers.h"
 #include "kube/kinds.h"
 #include "report/changes/changesummary.h"
@@ -306,12 +307,12 @@ QString describePlan(const Plan &plan, const Phrases &phrases)
 
 QString lookUpCause(const KnowledgeBase &knowledge, const QString &query, const Phrases &phrases)
 {
-    if (const CauseRule *cause = knowledge.cause(query)) {
+    if (const CauseRule *cause = knowledge.runbooks().find(query)) {
         return causePage(knowledge, *cause, phrases);
     }
     QStringList lines;
-    for (const CauseRule *cause : causesFoundBy(query, knowledge, phrases)) {
-        lines << u"%1: %2"_s.arg(cause->id, cause->title.in(phrases.language()));
+    for (const CauseRule *cause : knowledge.runbooks().search(query)) {
+        lines << u"%1: %2"_s.arg(cause->id, runbookTitle(knowledge, *cause, phrases));
     }
     return lines.join(u'\n');
 }

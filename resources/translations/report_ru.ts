@@ -544,6 +544,14 @@
         <translation>Что это значит</translation>
     </message>
     <message>
+        <source>Alerts</source>
+        <translation>Алерты</translation>
+    </message>
+    <message>
+        <source>One message is harmless: %1</source>
+        <translation>Одно из сообщений безвредно: %1</translation>
+    </message>
+    <message>
         <source>Impact</source>
         <translation>Последствия</translation>
     </message>
@@ -3177,8 +3185,8 @@
         <translation>Неизвестны: нет прежней проверки</translation>
     </message>
     <message>
-        <source>Has a message like “%1”</source>
-        <translation>Содержит сообщение, похожее на «%1»</translation>
+        <source>Close to the message “%1”</source>
+        <translation>Близко к сообщению «%1»</translation>
     </message>
     <message>
         <source>Some of its signs are present</source>

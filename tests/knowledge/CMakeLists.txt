@@ -34,3 +34,4 @@ gordian_add_test(knowledge tst_quotations LINK gordian_test_fixtures gordian_ass
 gordian_add_test(knowledge tst_changecauses LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)
 gordian_add_test(knowledge tst_defaults LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_workbench LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)
+gordian_add_test(knowledge tst_errorchains LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "knowledge/runbookindex.h"
 #include "pluginhost/pluginhost.h"
 #include "report/document/causepage.h"
 #include "support/sourcetree.h"
@@ -22,6 +23,7 @@ private slots:
     void anErrorMessageFindsItsPage_data();
     void anErrorMessageFindsItsPage();
     void aFormerIdFindsItsCause();
+    void theSearchTakesAlertsPrefixesAndAnyCharacters();
 
 private:
     PluginHost m_plugins;
@@ -54,8 +56,7 @@ void TestRunbooks::anErrorMessageFindsItsPage_data()
 void TestRunbooks::anErrorMessageFindsItsPage()
 {
     QFETCH(QStringList, correct);
-    const auto found =
-        causesFoundBy(QString::fromUtf8(QTest::currentDataTag()), m_plugins.knowledge(), m_phrases);
+    const auto found = m_plugins.knowledge().runbooks().search(QString::fromUtf8(QTest::currentDataTag()));
     QVERIFY2(std::ranges::any_of(found.mid(0, 3),
                                  [&](const CauseRule *each) { return correct.contains(each->id); }),
              found.isEmpty() ? "no result" : qPrintable(found.first()->id));
@@ -66,6 +67,19 @@ void TestRunbooks::aFormerIdFindsItsCause()
     const CauseRule *cause = m_plugins.knowledge().cause(QStringLiteral("k3s-authority-expired"));
     QVERIFY(cause);
     QCOMPARE(cause->id, QStringLiteral("k3s-ca-expired"));
+}
+
+void TestRunbooks::theSearchTakesAlertsPrefixesAndAnyCharacters()
+{
+    const auto first = [&](const char *query) {
+        const CauseRule *found = m_plugins.knowledge().runbooks().search(QString::fromUtf8(query)).value(0);
+        return found ? found->id : QString();
+    };
+    QCOMPARE(first("etcdNoLeader"), u"etcd-quorum-lost");
+    QCOMPARE(first("multipat"), u"longhorn-device-busy");
+    QCOMPARE(first("etcd \"NOSPACE* (alarm:"), u"etcd-nospace-alarm");
+    QVERIFY(first("кворум etcd").startsWith(u"etcd-"));
+    QCOMPARE(first("\"*^"), QString());
 }
 
 QTEST_GUILESS_MAIN(TestRunbooks)

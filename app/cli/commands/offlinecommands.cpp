@@ -15,6 +15,7 @@
 #include "core/productversion.h"
 #include "core/toolprobe.h"
 #include "diagnose/diagnose.h"
+#include "knowledge/runbookindex.h"
 #include "report/document/causepage.h"
 #include "report/document/distributionpage.h"
 #include "session/filereading.h"
@@ -114,7 +115,7 @@ Result<void> writePages(const KnowledgeBase &knowledge, const QString &directory
     QDir().mkpath(directory);
     Result<void> written =
         writePage(directory + QStringLiteral("/distributions.md"), distributionPage(knowledge, phrases));
-    for (const CauseRule &cause : knowledge.causes()) {
+    for (const CauseRule &cause : knowledge.runbooks().all()) {
         const QString name = cause.id + QStringLiteral(".md");
         written = written.and_then([&] {
             return writePage(directory + QLatin1Char('/') + name, causePage(knowledge, cause, phrases));
@@ -235,7 +236,8 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
 {
     const KnowledgeBase &knowledge = plugins.knowledge();
     const QString id = arguments.targets.join(u' ');
-    const QVector<const CauseRule *> found = causesFoundBy(id, knowledge, phrases);
+    const QVector<const CauseRule *> found = knowledge.runbooks().search(id);
+    const CauseRule *named = knowledge.runbooks().find(id);
     if (found.isEmpty()) {
         terminal.say(QStringLiteral("gordianctl: ")
                      + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(id));
@@ -243,7 +245,7 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
     }
     if (const QString &file = arguments.outputs.markdown; !file.isEmpty()) {
         QString pages;
-        for (const CauseRule *cause : knowledge.cause(id) ? QList{knowledge.cause(id)} : found) {
+        for (const CauseRule *cause : named ? QList{named} : found) {
             pages += causePage(knowledge, *cause, phrases) + u'\n';
         }
         return printOrWrite(file, pages, terminal, phrases) ? ExitCode::NoProblems
@@ -253,13 +255,13 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
         const auto written = writePages(knowledge, arguments.runbookDirectory, phrases);
         return written ? ExitCode::NoProblems : reportProblem(written.error(), terminal, phrases);
     }
-    if (knowledge.cause(id)) {
-        terminal.print(causePage(knowledge, *knowledge.cause(id), phrases));
+    if (named) {
+        terminal.print(causePage(knowledge, *named, phrases));
         return ExitCode::NoProblems;
     }
     for (const CauseRule *cause : found) {
         terminal.print(
-            QStringLiteral("%1  %2\n").arg(cause->id, -46).arg(cause->title.in(phrases.language())));
+            QStringLiteral("%1  %2\n").arg(cause->id, -46).arg(runbookTitle(knowledge, *cause, phrases)));
     }
     return ExitCode::NoProblems;
 }

@@ -5,6 +5,7 @@
 
 #include "core/lists.h"
 #include "core/text/join.h"
+#include "knowledge/runbookindex.h"
 #include "knowledge/syntaxes.h"
 #include "match/logrecord.h"
 #include "report/changes/changesummary.h"
@@ -181,9 +182,9 @@ void WorkbenchWriter::addRunbook(const CauseRule *cause, const QString &reason)
 void WorkbenchWriter::addRunbooks()
 {
     for (const DigestRow &row : m_bench.notableRows().mid(0, kMessagesSearched)) {
-        for (const CauseRule *cause : causesWithMessage(row.message, knowledge())) {
+        for (const CauseRule *cause : knowledge().runbooks().closestTo(row.message, kMaxRunbooks)) {
             addRunbook(cause,
-                       m_words.say(QT_TRANSLATE_NOOP("report", "Has a message like “%1”"))
+                       m_words.say(QT_TRANSLATE_NOOP("report", "Close to the message “%1”"))
                            .arg(shortenMessage(row.message)));
         }
     }

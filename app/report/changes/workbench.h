@@ -10,6 +10,7 @@
 #include "drawing/componentcard.h"
 #include "report/changes/logdigest.h"
 #include "report/summary/narrative.h"
+#include "report/summary/relatedrunbooks.h"
 
 namespace gordian {
 
@@ -21,12 +22,6 @@ struct NearbyChange {
     QString time; ///< may be empty
     QString id; ///< AssessedChange::id; empty for an event of the timeline
     SourceRef source; ///< of such an event
-};
-
-struct RelatedRunbook {
-    QString cause; ///< ID
-    QString title;
-    QString reason; ///< the message that led to it
 };
 
 /// Each note says what its list is compared with, or why the list is empty.

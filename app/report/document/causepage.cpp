@@ -7,13 +7,13 @@
 #include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
 #include "knowledge/objectfixes.h"
+#include "knowledge/runbookindex.h"
 #include "report/document/distributionpage.h"
 
 #include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
-#include <map>
 
 namespace gordian {
 
@@ -58,72 +58,6 @@ QVector<const CauseRule *> similarCauses(const CauseRule &cause, const Knowledge
     std::stable_sort(found.begin(), found.end(),
                      [&](auto *one, auto *other) { return likeness[one] > likeness[other]; });
     return found.mid(0, kMaxSimilar);
-}
-
-QString searchTextOf(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
-{
-    QStringList parts{cause.id,
-                      cause.aliases.join(u' '),
-                      cause.title.in(phrases.language()),
-                      cause.why.in(phrases.language()),
-                      cause.impact.in(phrases.language()),
-                      cause.messages.join(u'\n')};
-    for (const QString &sign : indicatorsOf(cause)) {
-        if (const Signature *signature = knowledge.signature(sign)) {
-            parts.append(QString(signature->pattern).remove(QLatin1Char('\\')));
-        }
-    }
-    return parts.join(QLatin1Char('\n'));
-}
-
-/// The share of the shorter text's words that the other has too; 0 if that could be chance.
-double similarityOf(const QString &one, const QString &other)
-{
-    static const QRegularExpression separator(QStringLiteral("\\W+"));
-    constexpr double kMinShare = 0.7;
-    const auto wordsOf = [](const QString &text) {
-        const QStringList words = text.toLower().split(separator, Qt::SkipEmptyParts);
-        return QSet(words.cbegin(), words.cend());
-    };
-    const QSet<QString> first = wordsOf(one);
-    const QSet<QString> second = wordsOf(other);
-    const double share = double((first & second).size())
-        / double(std::max<qsizetype>(2, std::min(first.size(), second.size())));
-    return share < kMinShare ? 0 : share;
-}
-
-/// A search runs on every keystroke, over hundreds of patterns.
-bool matchesSignature(const QString &line, const Signature &signature)
-{
-    thread_local std::map<QString, QRegularExpression> compiled;
-    return line.contains(compiled.try_emplace(signature.pattern, signature.pattern).first->second);
-}
-
-/// How strongly a log line points to the cause, by its patterns and messages; 0 if not at all.
-double relevanceToCause(const QString &line, const CauseRule &cause, const KnowledgeBase &knowledge)
-{
-    constexpr double kProofWeight = 2; // that of a strong sign
-    double best = 0;
-    for (const WeightedCondition &each :
-         cause.supports + QVector<WeightedCondition>{{.condition = cause.proof, .weight = kProofWeight}}) {
-        double leaves = 0;
-        double matching = 0;
-        forEachLeaf(each.condition, [&](const Expression &leaf) {
-            const Signature *signature = knowledge.signature(leaf.id);
-            matching += signature && matchesSignature(line, *signature) ? 1 : 0;
-            ++leaves;
-        });
-        // A pattern among several required ones may also be a negated one.
-        const bool needsMore =
-            each.condition && each.condition->kind == Expression::Kind::All && matching < leaves;
-        best = std::max(best, matching > 0 && !needsMore ? each.weight : 0);
-    }
-    double similarity = 0;
-    for (const QString &message : cause.messages) {
-        similarity = std::max(similarity, similarityOf(line, knowledge.distribution().filled(message)));
-    }
-    best += kProofWeight * similarity;
-    return best > 0 ? best + cause.prior : 0;
 }
 
 bool definesPathsIn(const QString &text, const Distribution &distribution, const KnowledgeBase &knowledge)
@@ -212,6 +146,7 @@ public:
     {
         return QStringLiteral("# %1\n\n`%2`\n\n").arg(said(m_cause.title), m_cause.id)
             + section(QT_TRANSLATE_NOOP("report", "Error messages"), messages())
+            + section(QT_TRANSLATE_NOOP("report", "Alerts"), alerts())
             + section(QT_TRANSLATE_NOOP("report", "Meaning"), said(m_cause.why))
             + section(QT_TRANSLATE_NOOP("report", "Impact"), said(m_cause.impact))
             + section(QT_TRANSLATE_NOOP("report", "Diagnosis"), said(m_cause.diagnosis) + commands())
@@ -232,6 +167,15 @@ private:
     {
         return m_cause.messages.isEmpty() ? QString()
                                           : QLatin1String("    ") + filled(m_cause.messages.join(u"\n    "));
+    }
+
+    QString alerts() const
+    {
+        QStringList names;
+        for (const Alert &alert : m_knowledge.alerts()) {
+            names += alert.causes.contains(m_cause.id) ? QStringList{u'`' + alert.id + u'`'} : QStringList();
+        }
+        return names.join(u", ");
     }
 
     QString commands() const
@@ -302,46 +246,9 @@ private:
 
 } // namespace
 
-QVector<const CauseRule *> causesWithMessage(const QString &message, const KnowledgeBase &knowledge)
-{
-    QMultiMap<double, const CauseRule *> found;
-    for (const CauseRule &cause : knowledge.causes()) {
-        if (const double relevance = relevanceToCause(message, cause, knowledge); relevance > 0) {
-            found.insert(-relevance, &cause);
-        }
-    }
-    return found.values();
-}
-
 QString runbookTitle(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
 {
     return withoutPlaceholders(cause.title.in(phrases.language()), cause, knowledge);
-}
-
-QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
-                                         const Phrases &phrases)
-{
-    const QString phrase = search.simplified();
-    const QStringList words = phrase.split(QLatin1Char(' '));
-    const auto byMessage =
-        words.size() > 1 ? causesWithMessage(phrase, knowledge) : QVector<const CauseRule *>();
-    QVector<const CauseRule *> exactly;
-    QVector<const CauseRule *> loosely;
-    for (const CauseRule &cause : knowledge.causes()) {
-        const QString text = searchTextOf(knowledge, cause, phrases);
-        const auto isThere = [&text](const QString &word) {
-            return text.contains(word, Qt::CaseInsensitive);
-        };
-        if (byMessage.contains(&cause)) {
-            continue;
-        }
-        if (isThere(phrase)) {
-            exactly.insert(cause.id == phrase ? 0 : exactly.size(), &cause);
-        } else if (std::ranges::all_of(words, isThere)) {
-            loosely.append(&cause);
-        }
-    }
-    return byMessage + exactly + loosely;
 }
 
 QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases)
@@ -352,9 +259,10 @@ QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases)
     std::ranges::stable_sort(components, {}, &Component::layer);
     for (const Component &component : std::as_const(components)) {
         QStringList links;
-        for (const CauseRule &cause : knowledge.causes()) {
+        for (const CauseRule &cause : knowledge.runbooks().all()) {
             if (cause.component == component.id) {
-                links += QStringLiteral("- [%1](%2.md)").arg(cause.title.in(phrases.language()), cause.id);
+                links +=
+                    QStringLiteral("- [%1](%2.md)").arg(runbookTitle(knowledge, cause, phrases), cause.id);
             }
         }
         links.sort(Qt::CaseInsensitive);

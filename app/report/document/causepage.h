@@ -14,14 +14,6 @@ namespace gordian {
 /// steps, automated fixes, sources.
 QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases);
 
-/// Causes with all words of `search` in their id, title, reason or log lines; exact phrase matches first.
-/// Empty: all.
-QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
-                                         const Phrases &phrases);
-
-/// Causes whose patterns or messages fit one log message, the closest first.
-QVector<const CauseRule *> causesWithMessage(const QString &message, const KnowledgeBase &knowledge);
-
 /// As the first line of causePage() has it.
 QString runbookTitle(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases);
 

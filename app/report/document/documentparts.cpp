@@ -167,9 +167,10 @@ QVector<DocumentPart> workbenchParts(const ReportContext &context, const Narrati
     const ListBlock log{mapped(bench.notableRows().mid(0, kLogRowsInReport), [&](const DigestRow &row) {
         return ListEntry{dotSeparated({row.time, remarkOn(row, context.phrases)}), visibleLine(row.message)};
     })};
-    const ListBlock runbooks{mapped(bench.runbooks, [](const RelatedRunbook &each) {
-        return ListEntry{each.cause, each.title};
-    })};
+    const ListBlock runbooks{
+        mapped(bench.runbooks + runbooksForText(narrative, context.words), [](const RelatedRunbook &each) {
+            return ListEntry{each.cause, each.title};
+        })};
     return {{QStringLiteral("log"),
              context.say(QT_TRANSLATE_NOOP("report", "Log of %1")).arg(bench.logNote),
              {log}},

@@ -93,7 +93,8 @@ void addWorkbench(BriefWriter &brief, const Narrative &narrative, const CaseForm
               [](const NearbyChange &each) {
                   return dotSeparated({each.title, each.detail, each.time});
               });
-    brief.add(QT_TRANSLATE_NOOP("report", "Related runbooks, not a verdict"), kShortSection, bench.runbooks,
+    brief.add(QT_TRANSLATE_NOOP("report", "Related runbooks, not a verdict"), kShortSection,
+              bench.runbooks + runbooksForText(narrative, words),
               [](const RelatedRunbook &each) { return u"[%1] %2"_s.arg(each.cause, each.title); });
 }
 

@@ -24,6 +24,7 @@
 #include "report/summary/modelanswer.h"
 #include "report/summary/postmortem.h"
 #include "report/summary/preflightsummary.h"
+#include "report/summary/relatedrunbooks.h"
 #include "report/visibletext.h"
 
 namespace gordian {
@@ -377,6 +378,9 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     }
     if (Json bench = preflight ? Json() : workbenchAsJson(context, narrative); !bench.is_null()) {
         report["workbench"] = std::move(bench);
+    }
+    if (const auto related = runbooksForText(narrative, context.words); !related.isEmpty()) {
+        report["relatedRunbooks"] = mapped(related, &RelatedRunbook::cause);
     }
     if (preflight) {
         report["preflight"] = preflightAsJson(*preflight, prediction, context);

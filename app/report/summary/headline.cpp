@@ -163,6 +163,10 @@ QString HeadlineWriter::lead() const
         !error.isEmpty() && error != leadingSymptom(m_narrative, m_words)) {
         return error;
     }
+    if (m_narrative.situation == Situation::Inconclusive && !m_narrative.harmless.isEmpty()) {
+        return say(QT_TRANSLATE_NOOP("report", "One message is harmless: %1"))
+            .arg(m_narrative.harmless.first().says);
+    }
     return m_narrative.cleared.isEmpty()
         ? QString()
         : say(QT_TRANSLATE_NOOP("report", "no fault found in %1")).arg(m_words.list(m_narrative.cleared));

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary/narrative.h"
 
+#include "core/followup.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
+#include "match/logrecord.h"
+#include "match/matcher.h"
 #include "report/changes/changesummary.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/headline.h"
@@ -336,12 +339,37 @@ void Narrator::addUnreachable()
     }
 }
 
+/// A statement of several words in no known format, which may well describe a failure.
+bool hasUnexplainedSentence(const Case &investigated, const Diagnosis &diagnosis)
+{
+    constexpr qsizetype kMinSpaces = 3;
+    for (const Artifact &artifact : investigated.artifacts) {
+        const QByteArrayList lines =
+            artifact.probe == unsortedText() ? artifact.output.split('\n') : QByteArrayList();
+        for (int number = 1; number <= lines.size(); ++number) {
+            const auto isExplained = [&](const LineMeaning &each) {
+                return each.source.probe == artifact.probe && each.source.firstLine == number;
+            };
+            const LogRecord record = logRecord(lines.at(number - 1));
+            if (record.severity == LogRecord::Severity::Bare && record.program.isEmpty()
+                && !record.message.endsWith(u'?') && record.message.count(u' ') >= kMinSpaces
+                && std::ranges::none_of(diagnosis.meanings, isExplained)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /// For text input in which no check found a problem.
 Situation Narrator::situationOfText() const
 {
     // One harmless line does not clear the others.
     const auto isHarmless = [](const LineMeaning &each) { return each.health == Health::Healthy; };
-    if (!m_narrative.harmless.isEmpty() && std::ranges::all_of(diagnosis().meanings, isHarmless)) {
+    // Nor does the output of a suggested command clear the failure that it was run for.
+    if (!m_narrative.harmless.isEmpty() && std::ranges::all_of(diagnosis().meanings, isHarmless)
+        && !findBy(investigated().runs, QLatin1String(kAnsweredNote), &RunEntry::outcome)
+        && !hasUnexplainedSentence(investigated(), diagnosis())) {
         return Situation::Harmless;
     }
     return diagnosis().overall == Overall::NothingDiagnosed && diagnosis().meanings.isEmpty()

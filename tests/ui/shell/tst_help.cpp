@@ -7,6 +7,8 @@
 #include "shell/help/knowledgepanel.h"
 #include "ui/shell/uiharness.h"
 
+#include "knowledge/runbookindex.h"
+
 #include <QDialog>
 #include <QLineEdit>
 #include <QListWidget>
@@ -60,7 +62,7 @@ private slots:
         auto *search = panel->findChild<QLineEdit *>();
         auto *page = panel->findChild<QTextBrowser *>();
         const auto *list = panel->findChild<QListWidget *>();
-        QCOMPARE(list->count(), harness.plugins.knowledge().causes().size());
+        QCOMPARE(list->count(), harness.plugins.knowledge().runbooks().all().size());
 
         search->setText(QStringLiteral("swap on is NOT supported"));
         QVERIFY(page->toPlainText().contains(QLatin1String("swap-enabled")));

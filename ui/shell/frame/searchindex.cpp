@@ -6,6 +6,8 @@
 #include "shared/summary.h"
 
 #include "core/overallhealth.h"
+#include "knowledge/runbookindex.h"
+#include "report/document/causepage.h"
 #include "session/investigation.h"
 
 #include <QMenu>
@@ -16,7 +18,9 @@ namespace gordian::ui {
 
 SearchIndex::SearchIndex(const Investigation &investigation, const QString &language,
                          const QList<QAction *> &actions)
-    : m_hasLogs(std::ranges::any_of(investigation.currentCase().artifacts, &Artifact::answered))
+    : m_knowledge(&investigation.knowledge()),
+      m_language(language),
+      m_hasLogs(std::ranges::any_of(investigation.currentCase().artifacts, &Artifact::answered))
 {
     addDiagnosis(investigation, language);
     for (QAction *action : actions) {
@@ -29,13 +33,6 @@ SearchIndex::SearchIndex(const Investigation &investigation, const QString &lang
                               .detail = action->shortcut().toString(QKeySequence::NativeText),
                               .action = action});
         }
-    }
-    const KnowledgeBase &knowledge = investigation.knowledge();
-    for (const CauseRule &cause : knowledge.causes()) {
-        m_entries.append({SearchResult::Kind::Cause,
-                          knowledge.distribution().filled(cause.title.in(language)),
-                          {},
-                          cause.id});
     }
     std::ranges::stable_sort(m_entries, {}, [](const SearchResult &entry) {
         return std::pair(entry.kind, -urgencyOf(entry.health.value_or(Health::Healthy)));
@@ -93,6 +90,10 @@ QVector<SearchResult> SearchIndex::find(const QString &query) const
         }
     }
     if (const QString text = query.trimmed(); !text.isEmpty()) {
+        const Phrases phrases(m_language);
+        for (const CauseRule *cause : m_knowledge->runbooks().search(text).mid(0, kMaxPerKind)) {
+            results.append({Kind::Cause, runbookTitle(*m_knowledge, *cause, phrases), {}, cause->id});
+        }
         results.append({Kind::Cause, tr("Search known causes for “%1”").arg(text), {}, text});
         if (m_hasLogs) {
             // The default if nothing else matches.

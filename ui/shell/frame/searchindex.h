@@ -3,7 +3,7 @@
 #pragma once
 
 // Everything that the window's search can find, as of its construction. A value; GUI thread; the actions
-// outlive it.
+// and the knowledge outlive it.
 
 #include "core/finding.h"
 
@@ -15,7 +15,8 @@ class QAction;
 
 namespace gordian {
 class Investigation;
-}
+class KnowledgeBase;
+} // namespace gordian
 
 namespace gordian::ui {
 
@@ -45,6 +46,8 @@ private:
     void addDiagnosis(const Investigation &investigation, const QString &language);
 
     QVector<SearchResult> m_entries; ///< by kind, then the least healthy first
+    const KnowledgeBase *m_knowledge;
+    QString m_language;
     bool m_hasLogs;
 };
 

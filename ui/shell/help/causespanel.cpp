@@ -5,6 +5,8 @@
 
 #include "shared/style/metrics.h"
 
+#include "knowledge/runbookindex.h"
+
 #include <QDesktopServices>
 #include <QGridLayout>
 #include <QLineEdit>
@@ -81,9 +83,8 @@ void CausesPanel::buildUi()
 void CausesPanel::listCauses(const QString &search)
 {
     m_list->clear();
-    for (const CauseRule *cause : causesFoundBy(search, m_knowledge, m_phrases)) {
-        auto *row = new QListWidgetItem(
-            m_knowledge.distribution().filled(cause->title.in(m_phrases.language())), m_list);
+    for (const CauseRule *cause : m_knowledge.runbooks().search(search)) {
+        auto *row = new QListWidgetItem(runbookTitle(m_knowledge, *cause, m_phrases), m_list);
         row->setData(Qt::UserRole, cause->id);
     }
     m_list->setCurrentRow(0);
@@ -92,7 +93,8 @@ void CausesPanel::listCauses(const QString &search)
 
 void CausesPanel::showCurrent()
 {
-    const CauseRule *cause = m_knowledge.cause(m_list->currentIndex().data(Qt::UserRole).toString());
+    const CauseRule *cause =
+        m_knowledge.runbooks().find(m_list->currentIndex().data(Qt::UserRole).toString());
     m_page->document()->setMarkdown(cause != nullptr
                                         ? causePage(m_knowledge, *cause, m_phrases)
                                         : tr("No cause matches all of these words. Try fewer words, or paste "
