@@ -11,6 +11,8 @@ import sqlite3
 import subprocess
 import zlib
 
+from .variants import variants_of
+
 HERE = pathlib.Path(__file__).resolve().parent
 CORPUS = HERE / "corpus"
 KNOWN_MISSES = HERE / "known-misses.tsv"
@@ -65,6 +67,7 @@ def entries():
     """Every input of the corpus, named SET/NAME."""
     found = [entry | {"name": f"{index.stem}/{entry['name']}"}
              for index in sorted(CORPUS.glob("*.jsonl")) for entry in map(json.loads, index.read_text().splitlines())]
+    found += [each for post in found if post["name"].startswith("posts/") for each in variants_of(post)]
     for post in json.loads((HERE.parent / "data/cases/cases.json").read_text())["cases"]:
         found.append({"name": f"development-posts/{post['id']}", "group": "Posts that the rules were written from",
                       "texts": post["texts"], "truth": [{"object": post["cause"], "causes": [post["cause"]]}]})
