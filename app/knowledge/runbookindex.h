@@ -37,9 +37,10 @@ public:
     /// The runbooks of the alerts that `text` names, and then those that share most with it. A few rare words
     /// are enough, so the result is no verdict.
     QVector<const CauseRule *> closestTo(const QString &text, qsizetype count) const;
+    /// Only those of the alerts.
+    QVector<const CauseRule *> ofAlertsIn(const QString &text) const;
 
 private:
-    QVector<const CauseRule *> ofAlertsIn(const QString &text) const;
     QVector<const CauseRule *> matching(const QString &expression, qsizetype count, double minScore) const;
 
     QVector<CauseRule> m_runbooks; ///< the row IDs are its indexes

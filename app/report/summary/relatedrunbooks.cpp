@@ -9,6 +9,8 @@
 #include "report/document/causepage.h"
 #include "report/summary/annotatedtext.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace gordian {
@@ -44,6 +46,14 @@ QString queryFor(const Case &investigated, const Diagnosis &diagnosis)
         .join(u'\n');
 }
 
+/// Any long text shares some rare words with some runbook.
+bool isAboutKubernetes(const QString &text, const RunbookIndex &runbooks)
+{
+    static const QRegularExpression word(
+        QStringLiteral(R"((?i)kube|etcd|container|\b(?:k[038]s|rke2|cni|helm|pods?|nodes?|cluster)\b)"));
+    return text.contains(word) || !runbooks.ofAlertsIn(text).isEmpty();
+}
+
 } // namespace
 
 QVector<RelatedRunbook> runbooksForText(const Narrative &narrative, const CaseFormatter &words)
@@ -58,8 +68,12 @@ QVector<RelatedRunbook> runbooksForText(const Narrative &narrative, const CaseFo
             return each.id == runbook->id && each.why == DismissalReason::Excluded;
         });
     };
-    auto closest =
-        input.knowledge.runbooks().closestTo(queryFor(input.investigated, input.diagnosis), 2 * kMaxRelated);
+    const RunbookIndex &runbooks = input.knowledge.runbooks();
+    const QString query = queryFor(input.investigated, input.diagnosis);
+    if (narrative.situation == Situation::NotRecognized && !isAboutKubernetes(query, runbooks)) {
+        return {};
+    }
+    auto closest = runbooks.closestTo(query, 2 * kMaxRelated);
     closest.removeIf(isRuledOut);
     return mapped(closest.mid(0, kMaxRelated), [&](const CauseRule *each) {
         return RelatedRunbook{each->id, runbookTitle(input.knowledge, *each, words.phrases())};
