@@ -9,5 +9,7 @@ namespace gordian {
 
 /// The RunEntry::outcome of such a command, which is its `what`.
 inline constexpr char kAnsweredNote[] = "output pasted";
+/// The same, if the command printed nothing.
+inline constexpr char kNoOutputNote[] = "no output";
 
 } // namespace gordian

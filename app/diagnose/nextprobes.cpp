@@ -19,6 +19,13 @@ namespace {
 
 constexpr qsizetype kMaxQuestions = 5;
 
+bool hasNote(const QString &command, const Case &investigated, const char *note)
+{
+    return std::ranges::any_of(investigated.runs, [&](const RunEntry &each) {
+        return each.outcome == QLatin1String(note) && each.what.contains(command);
+    });
+}
+
 class Suggester {
 public:
     Suggester(RuleEvaluator &eval, const Diagnosis &diagnosis) : m_eval(eval), m_diagnosis(diagnosis) { }
@@ -75,8 +82,8 @@ bool Suggester::isCollected(const NextProbe &question) const
     return output && output->state == ArtifactState::Collected && !output->truncated;
 }
 
-/// In pasted text, a deciding check stays open until its output confirms or excludes the cause. Nothing else
-/// is asked twice.
+/// In pasted text, a deciding check stays open until its output confirms or excludes the cause, or is empty.
+/// Nothing else is asked twice.
 void Suggester::add(const NextProbe &question, bool isDeciding)
 {
     const auto includesCommand = [&](const NextProbe &each) {
@@ -89,8 +96,10 @@ void Suggester::add(const NextProbe &question, bool isDeciding)
             && question.command.startsWith(
                 m_eval.textRenderer().commandForNode(client + u' ', question.node));
     };
-    if (!question.command.isEmpty() && (isDeciding || !wasAnswered(question.command, facts().investigated()))
-        && m_questions.size() < kMaxQuestions && std::ranges::none_of(m_questions, includesCommand)
+    const bool isClosed = isDeciding ? hasNote(question.command, facts().investigated(), kNoOutputNote)
+                                     : wasAnswered(question.command, facts().investigated());
+    if (!question.command.isEmpty() && !isClosed && m_questions.size() < kMaxQuestions
+        && std::ranges::none_of(m_questions, includesCommand)
         && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand) && !isCollected(question)) {
         m_questions.append(question);
         m_questions.last().node = nodeToRunOn(question);
@@ -250,16 +259,16 @@ QVector<NextProbe> Suggester::run()
 
 bool wasAnswered(const QString &command, const Case &investigated)
 {
-    return std::ranges::any_of(investigated.runs, [&](const RunEntry &each) {
-        return each.outcome == QLatin1String(kAnsweredNote) && each.what.contains(command);
-    });
+    return hasNote(command, investigated, kAnsweredNote) || hasNote(command, investigated, kNoOutputNote);
 }
 
-void markAnswered(Case &investigated, const Diagnosis &earlier)
+void markAnswered(Case &investigated, const Diagnosis &earlier, const Case &answer)
 {
+    const bool isBlank = std::ranges::all_of(
+        answer.artifacts, [](const Artifact &each) { return each.output.trimmed().isEmpty(); });
     if (const NextProbe asked = earlier.next.value(0); !asked.command.isEmpty()) {
-        investigated.runs.append(
-            {QDateTime::currentDateTimeUtc(), asked.node, asked.command, QLatin1String(kAnsweredNote)});
+        investigated.runs.append({QDateTime::currentDateTimeUtc(), asked.node, asked.command,
+                                  QLatin1String(isBlank ? kNoOutputNote : kAnsweredNote)});
     }
 }
 

@@ -12,6 +12,7 @@
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
 #include "report/summary/narrative.h"
+#include "report/summary/relatedrunbooks.h"
 #include "session/fleet.h"
 #include "session/textsource.h"
 
@@ -261,9 +262,12 @@ bool mentionsKubernetes(const Case &textCase, const KnowledgeBase &knowledge)
     }
     const std::vector<std::unique_ptr<Parser>> none; // parsers read command output
     const Diagnosis diagnosis = DiagnosisEngine(knowledge, none).diagnose(textCase);
+    const ReportInput input{textCase, diagnosis, knowledge};
+    const Phrases english{QString()};
+    const Narrative narrative = narrate(input, english);
     return !textCase.artifacts.isEmpty()
-        && narrate({textCase, diagnosis, knowledge}, Phrases(QString())).situation
-        != Situation::NotRecognized;
+        && (narrative.situation != Situation::NotRecognized
+            || !runbooksForText(narrative, CaseFormatter(input, english)).isEmpty());
 }
 
 Result<Case> withFollowUp(Case whole, const Result<Case> &followUp, const KnowledgeBase &knowledge)
@@ -358,8 +362,11 @@ OpenedFiles readFollowUp(Case current, const Diagnosis &asked, const QByteArray 
                          const KnowledgeBase &knowledge)
 {
     OpenedFiles found;
-    markAnswered(current, asked);
-    storeBuiltCase(withFollowUp(current, caseFromTexts({text}, knowledge), knowledge), knowledge, found);
+    const auto answer = caseFromTexts({text}, knowledge);
+    if (answer) {
+        markAnswered(current, asked, *answer);
+    }
+    storeBuiltCase(withFollowUp(current, answer, knowledge), knowledge, found);
     return found;
 }
 

@@ -2520,6 +2520,10 @@
         <translation>Вывод добавлен. Он не подтверждает и не исключает ни одну причину.</translation>
     </message>
     <message>
+        <source>Noted: the command printed nothing.</source>
+        <translation>Учтено: команда ничего не вывела.</translation>
+    </message>
+    <message>
         <source>Output added. The diagnosis is updated.</source>
         <translation>Вывод добавлен. Результат диагностики обновлён.</translation>
     </message>
@@ -4449,6 +4453,14 @@ file:    %5, line %6</source>
     <message>
         <source>Connect instead</source>
         <translation>Подключиться к узлу</translation>
+    </message>
+    <message>
+        <source>It printed nothing</source>
+        <translation>Вывода нет</translation>
+    </message>
+    <message>
+        <source>Related runbooks, not a verdict</source>
+        <translation>Похожие инструкции (не диагноз)</translation>
     </message>
     <message>
         <source>Paste the output</source>

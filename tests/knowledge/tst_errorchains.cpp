@@ -138,7 +138,8 @@ private slots:
         QCOMPARE(answerTo(noise).situation, Situation::Harmless);
         QCOMPARE(answerTo("None of my pods start.\n" + noise).situation, Situation::Inconclusive);
         Case pasted = caseOf("Broken.");
-        markAnswered(pasted, DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(pasted));
+        markAnswered(pasted, DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(pasted),
+                     caseOf(noise));
         addFollowUp(pasted, caseOf(noise), m_plugins.knowledge().probes());
         QCOMPARE(answerTo(pasted).situation, Situation::Inconclusive);
     }
@@ -150,8 +151,16 @@ private slots:
                              "shop        web-1   0/1     ImagePullBackOff   0          9m");
         const Diagnosis first = engine.diagnose(pasted);
         QCOMPARE(first.next.value(0).command, u"kubectl -n shop describe pod web-1");
-        markAnswered(pasted, first);
+        markAnswered(pasted, first, caseOf("Events: <none>"));
         QVERIFY(engine.diagnose(pasted).next.value(0).command != first.next.first().command);
+    }
+
+    void textOnAnotherSubjectGetsNoRunbooks()
+    {
+        QCOMPARE(answerTo("The permission to copy the binary directory is denied unless the owner of the "
+                          "data files has signed the certificate.")
+                     .related,
+                 QStringList());
     }
 
     void textWithoutACauseGetsRelatedRunbooks()

@@ -131,13 +131,11 @@ void TestScenario::aBackupConfirmsNothing()
          {"$ containerd config default | grep Systemd", "$ grep Systemd config.toml.bak",
           "A blog says that it looks like this:"}) {
         Case continued = m_pasted;
-        markAnswered(continued, m_found);
-        addFollowUp(
-            continued,
-            caseFromText(
-                {command + "\nSystemdCgroup = false\n$ grep cgroup config.yaml\ncgroupDriver: systemd\n"},
-                probes),
+        const Case answer = caseFromText(
+            {command + "\nSystemdCgroup = false\n$ grep cgroup config.yaml\ncgroupDriver: systemd\n"},
             probes);
+        markAnswered(continued, m_found, answer);
+        addFollowUp(continued, answer, probes);
         const Diagnosis found =
             DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(continued);
         QCOMPARE(found.causes.value(0).confidence, Confidence::Likely);
@@ -182,7 +180,7 @@ void TestScenario::completedProbeIsNotRepeated()
                                 "the right host or port?\n"},
                                m_plugins.knowledge().probes());
     const Diagnosis first = diagnostician.diagnose(pasted);
-    markAnswered(pasted, first);
+    markAnswered(pasted, first, caseFromText({"inactive\n"}, m_plugins.knowledge().probes()));
     const QString next = diagnostician.diagnose(pasted).next.value(0).command;
     QVERIFY(!next.isEmpty());
     QVERIFY(!first.next.value(0).command.contains(next));

@@ -3,6 +3,7 @@
 
 #include "findings/causedetails.h"
 
+#include "core/lists.h"
 #include "core/text/join.h"
 #include "core/text/sentences.h"
 
@@ -287,6 +288,16 @@ QVector<DetailRow> CauseDetails::causeRows(const QVector<ReportedCause> &causes)
                           .link = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)}};
     }
     return rows;
+}
+
+QVector<DetailRow> CauseDetails::runbookRows(const QVector<RelatedRunbook> &runbooks)
+{
+    return mapped(runbooks, [](const RelatedRunbook &each) {
+        return DetailRow{.title = each.title,
+                         .detail = each.reason,
+                         .isBrief = true,
+                         .link = {DetailLink::Kind::Runbook, each.cause}};
+    });
 }
 
 QVector<DetailRow> CauseDetails::remarkRows(const DiagnosisContext &context, const QVector<Remark> &remarks)

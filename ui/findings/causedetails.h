@@ -5,6 +5,7 @@
 // The lists that explain a verdict. Pure functions that use the window's translations; GUI thread.
 
 #include "findings/diagnosiscontext.h"
+#include "report/summary/relatedrunbooks.h"
 
 #include <QCoreApplication>
 
@@ -23,6 +24,7 @@ public:
     /// The first step that changes something. Without its command, which must not run before the backup.
     static QVector<DetailRow> fixSummary(const ReportedCause &cause);
     static QVector<DetailRow> causeRows(const QVector<ReportedCause> &causes);
+    static QVector<DetailRow> runbookRows(const QVector<RelatedRunbook> &runbooks);
     static QVector<DetailRow> remarkRows(const DiagnosisContext &context, const QVector<Remark> &remarks);
 
 private:

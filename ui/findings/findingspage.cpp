@@ -64,6 +64,8 @@ void FindingsPage::connectFollowUp()
         case FollowUp::Outcome::NothingNew:
             return notify(Health::Degraded,
                           tr("This text added nothing new. Paste the complete output of the command."));
+        case FollowUp::Outcome::NoOutput:
+            return notify(Health::Unknown, tr("Noted: the command printed nothing."));
         case FollowUp::Outcome::SameCauses:
             return notify(Health::Unknown, tr("Output added. It does not confirm or rule out a cause."));
         case FollowUp::Outcome::CausesChanged:

@@ -3,6 +3,7 @@
 
 #include "findings/followup.h"
 
+#include "core/followup.h"
 #include "session/filereading.h"
 #include "session/investigation.h"
 #include "session/textsource.h"
@@ -75,7 +76,8 @@ void FollowUp::start()
         OpenedFiles found;
         if (const auto text = read(); !text) {
             found.problems << text.error();
-        } else if (!isAlreadyIn(current, asked.next.value(0).node, *text)) {
+        } else if (text->trimmed().isEmpty() ? !asked.next.isEmpty()
+                                             : !isAlreadyIn(current, asked.next.value(0).node, *text)) {
             found = readFollowUp(current, asked, *text, knowledge);
         }
         return found;
@@ -125,10 +127,17 @@ void FollowUp::compare()
     const bool hasSameEvidence = m_before->meanings.size() == after.meanings.size()
         && std::ranges::equal(m_before->facts, after.facts, {}, &Fact::value, &Fact::value)
         && std::ranges::equal(m_before->findings, after.findings, {}, &Finding::health, &Finding::health);
+    const auto &runs = m_investigation.currentCase().runs;
+    const bool wasBlank =
+        !m_before->next.isEmpty() && !runs.isEmpty() && runs.last().outcome == QLatin1String(kNoOutputNote);
     advance();
-    emit finished(!hasSameCauses        ? Outcome::CausesChanged
-                      : hasSameEvidence ? Outcome::NothingNew
-                                        : Outcome::SameCauses);
+    if (wasBlank) {
+        emit finished(Outcome::NoOutput);
+    } else if (hasSameCauses) {
+        emit finished(hasSameEvidence ? Outcome::NothingNew : Outcome::SameCauses);
+    } else {
+        emit finished(Outcome::CausesChanged);
+    }
 }
 
 } // namespace gordian::ui

@@ -24,12 +24,14 @@ class FollowUp : public QObject {
 public:
     enum class Outcome {
         NothingNew,
+        NoOutput, ///< the suggested command printed nothing
         SameCauses, ///< new evidence, but the same ranking
         CausesChanged
     };
 
     FollowUp(Investigation &investigation, QObject *parent);
 
+    /// Blank text says that the suggested command printed nothing.
     void addText(const QString &text);
     void addFile(const QString &path);
     bool isBusy() const { return !m_queue.isEmpty(); }

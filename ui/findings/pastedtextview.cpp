@@ -154,9 +154,16 @@ void PastedTextView::connectSignals()
     connect(m_commandHeading->button(), &QPushButton::clicked, this,
             [this] { emit activated({DetailLink::Kind::Diagnose}); });
     connect(m_outputHeading->button(), &QPushButton::clicked, m_output, &OutputBox::submit);
-    connect(m_output, &OutputBox::textChanged, this, [this] {
-        showButton(m_outputHeading->button(), m_output->document()->isEmpty() ? QString() : tr("Analyze"));
-    });
+    connect(m_output, &OutputBox::textChanged, this,
+            [this] { showButton(m_outputHeading->button(), submitText()); });
+}
+
+QString PastedTextView::submitText() const
+{
+    if (!m_output->document()->isEmpty()) {
+        return tr("Analyze");
+    }
+    return m_commandHeading->isHidden() ? QString() : tr("It printed nothing");
 }
 
 void PastedTextView::setContext(const DiagnosisContext &context)
@@ -173,7 +180,8 @@ void PastedTextView::setContext(const DiagnosisContext &context)
 
     const auto fill = [](DetailList *list, const QVector<DetailGroup> &groups) {
         list->setGroups(groups);
-        list->setVisible(!groups.first().rows.isEmpty());
+        list->setVisible(
+            std::ranges::any_of(groups, [](const DetailGroup &each) { return !each.rows.isEmpty(); }));
     };
     m_banner->setVerdict(Verdict::ofText(context));
     fill(m_hypotheses, CauseDetails::hypotheses(context));
@@ -184,7 +192,9 @@ void PastedTextView::setContext(const DiagnosisContext &context)
                            tr("%n step(s) in total", nullptr, int(cause.steps.size())), {});
     m_fixHeading->setVisible(!m_fix->isHidden());
     fill(m_issues,
-         {{QStringLiteral("pastedIssues"), tr("Other issues"), InspectorPage::otherIssues(context)}});
+         {{QStringLiteral("pastedIssues"), tr("Other issues"), InspectorPage::otherIssues(context)},
+          {QStringLiteral("pastedRunbooks"), tr("Related runbooks, not a verdict"),
+           CauseDetails::runbookRows(runbooksForText(context.narrative, context.words))}});
     orderTabsByLayout(*this);
 }
 
@@ -201,8 +211,7 @@ void PastedTextView::setQuestion(const DiagnosisContext &context)
                                tr("read-only"), command.run.isNull() ? tr("Connect instead") : QString());
     m_commandHeading->setVisible(asks);
     const QString title = asks ? tr("Paste the output") : tr("Add text");
-    m_outputHeading->setTexts(title, tr("Pasted output is analyzed immediately"),
-                              m_output->document()->isEmpty() ? QString() : tr("Analyze"));
+    m_outputHeading->setTexts(title, tr("Pasted output is analyzed immediately"), submitText());
     m_output->setAccessibleName(title);
     m_output->setPlaceholderText(
         tr("%1, or drop a file").arg(QKeySequence(QKeySequence::Paste).toString(QKeySequence::NativeText)));

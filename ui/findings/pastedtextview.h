@@ -47,6 +47,7 @@ private:
     void build();
     void connectSignals();
     void setQuestion(const DiagnosisContext &context);
+    QString submitText() const;
 
     bool m_isCompact = false;
     SegmentedControl *m_tabs;

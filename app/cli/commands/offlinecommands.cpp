@@ -146,7 +146,7 @@ ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Termin
     std::optional<Diagnosis> earlier;
     if (saved && pasted) {
         earlier = DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*saved);
-        markAnswered(*saved, *earlier);
+        markAnswered(*saved, *earlier, *pasted);
         addFollowUp(*saved, *pasted, plugins.knowledge().probes());
         pasted = CaseBudget::checked(*saved);
     }

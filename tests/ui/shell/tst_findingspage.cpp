@@ -22,6 +22,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTest>
 #include <QTreeView>
 
@@ -246,6 +247,32 @@ private slots:
                     .contains(u"diagnosis is updated"));
         screenshot("story-refuted");
         QVERIFY(view().narrative().causes.isEmpty());
+    }
+
+    void emptyOutputLeadsToAnotherCommand()
+    {
+        m_harness->window->openFiles({inSources("tests/data/story/pasted.txt")});
+        const auto asked = [&] { return m_harness->investigation->diagnosis().next.value(0).command; };
+        QTRY_VERIFY_WITH_TIMEOUT(asked().contains(u"SystemdCgroup") && m_harness->window->isSettled(),
+                                 kTimeout);
+        QVERIFY(clickRow(&view(), "analyzeOutput"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_harness->find<QLabel>("outputNotice")->text().contains(u"printed nothing"),
+                                 kTimeout);
+        QVERIFY2(!asked().isEmpty() && !asked().contains(u"SystemdCgroup"), qPrintable(asked()));
+        QVERIFY(view().banner()->verdict().headline.startsWith(u"Most likely: cgroup"));
+    }
+
+    void textWithoutACauseListsRunbooks()
+    {
+        QFile alert(m_harness->directory.filePath(QStringLiteral("alert.txt")));
+        QVERIFY(alert.open(QIODevice::WriteOnly) && alert.write("[FIRING:1] KubeNodeNotReady node=w1\n") > 0
+                && alert.flush());
+        m_harness->window->openFiles({alert.fileName()});
+        QTRY_VERIFY_WITH_TIMEOUT(test::rowsText(&view()).contains(u"kubelet is stopped"), kTimeout);
+        screenshot("related-runbooks");
+        const QSignalSpy opened(&view(), &FindingsView::runbookRequested);
+        QVERIFY(clickRow(&view(), "kubelet is stopped"));
+        QCOMPARE(opened.value(0).value(0).toString(), u"kubelet-stopped");
     }
 
     void theDemoDoesNotJoinAnotherCase()

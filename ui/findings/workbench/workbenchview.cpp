@@ -5,6 +5,7 @@
 
 #include "core/lists.h"
 #include "core/text/join.h"
+#include "findings/causedetails.h"
 #include "findings/commandcard.h"
 #include "findings/detaillist.h"
 #include "findings/outputbox.h"
@@ -133,13 +134,7 @@ void WorkbenchView::showLists(const Workbench &bench, const Phrases &phrases)
                                             : DetailLink{DetailLink::Kind::Change, each.id}};
                    }));
     showButton(m_allChanges, bench.allChanges > 0 ? tr("All %1").arg(bench.allChanges) : QString());
-    m_runbooks.show(tr("Related runbooks"), bench.runbooksNote,
-                    mapped(bench.runbooks, [](const RelatedRunbook &each) {
-                        return DetailRow{.title = each.title,
-                                         .detail = each.reason,
-                                         .isBrief = true,
-                                         .link = {DetailLink::Kind::Runbook, each.cause}};
-                    }));
+    m_runbooks.show(tr("Related runbooks"), bench.runbooksNote, CauseDetails::runbookRows(bench.runbooks));
     // A panel with nothing to show takes one line.
     m_lists->setAlignment(m_changes.panel, bench.changes.isEmpty() ? Qt::AlignTop : Qt::Alignment());
     m_lists->setAlignment(m_runbooks.panel, bench.runbooks.isEmpty() ? Qt::AlignTop : Qt::Alignment());
