@@ -30,7 +30,7 @@ signatures:
     steps:
       - text: See why the nodes are NotReady.
         command: kubectl describe node {object}
-      - text: Repair the nodes. If a machine is gone for good, take an etcd snapshot, then remove its etcd member and its Node.
+      - text: Fix the nodes. If a machine is gone for good, take an etcd snapshot, then remove its etcd member and its Node.
         risk: Removing the wrong etcd member can cause loss of quorum and data.
     sources: [https://github.com/kubernetes/kubernetes/blob/master/cmd/kubeadm/app/phases/upgrade/health.go]
 

@@ -125,7 +125,7 @@ signatures:
     pattern: Release status is '(?P<status>\w+)' and failure policy is 'abort'
     title: The Helm controller job stops because the release is {status} and failurePolicy is abort
     object: {apiField: spec.failurePolicy, in: HelmChart, actual: abort}
-    why: An earlier install or upgrade failed or was interrupted. With this policy, the job leaves the release alone until you repair it.
+    why: An earlier install or upgrade failed or was interrupted. With this policy, the job leaves the release alone until you fix it.
     steps:
       - text: Read the original error in the DESCRIPTION column.
         command: helm history NAME -n NAMESPACE

@@ -25,20 +25,20 @@ signatures:
     component: workloads
     quotes: false
     pattern: "'fsck' found errors on device (?P<object>/dev/\\S+) but could not correct them"
-    title: The file system of the volume has errors that fsck cannot repair automatically
+    title: The file system of the volume has errors that fsck cannot correct automatically
     object: {file: '{object}', actual: invalid}
-    why: The file system is checked before the volume is mounted. If a repair needs confirmation, the mount fails until you run fsck manually.
+    why: The file system is checked before the volume is mounted. If a correction needs confirmation, the mount fails until you run fsck manually.
     steps:
       - text: Read the full fsck output in the events of the pod.
         command: kubectl -n NAMESPACE describe pod NAME
       - text: Scale the workload to zero, and attach the volume to a node without mounting it (for Longhorn, in its UI).
-        risk: The workload is stopped during the repair.
+        risk: The workload is stopped while fsck runs.
       - text: List the errors without changing anything.
         command: fsck -n DEVICE
       - text: Take a snapshot or a backup of the volume.
-      - text: Repair the file system, detach the volume, and scale the workload up.
+      - text: Correct the errors, detach the volume, and scale the workload up.
         command: fsck DEVICE
-        risk: 'The repair can lose data: fsck removes or truncates damaged files.'
+        risk: 'This can lose data: fsck removes or truncates damaged files.'
     sources: [https://longhorn.io/kb/troubleshooting-volume-filesystem-corruption/]
 
   longhorn-replicas-unschedulable:

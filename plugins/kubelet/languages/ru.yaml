@@ -1877,7 +1877,7 @@ texts:
     ru: 'kubeadm отказывается от обновления, пока узлы control plane в состоянии NotReady: {object}'
   - en: See why the nodes are NotReady.
     ru: Выясните, почему узлы в состоянии NotReady.
-  - en: Repair the nodes. If a machine is gone for good, take an etcd snapshot, then remove its etcd member and its Node.
+  - en: Fix the nodes. If a machine is gone for good, take an etcd snapshot, then remove its etcd member and its Node.
     ru: Восстановите узлы. Если машины больше нет, сделайте снимок etcd, затем удалите её участника etcd и её Node.
   - en: Removing the wrong etcd member can cause loss of quorum and data.
     ru: Удаление не того участника etcd может привести к потере кворума и данных.

@@ -1388,7 +1388,7 @@ texts:
     ru: Перечислите ненужные файлы в .helmignore или разделите чарт.
   - en: The next upgrade deletes objects that are no longer in the chart.
     ru: Следующее обновление удалит объекты, которых больше нет в чарте.
-  - en: An earlier install or upgrade failed or was interrupted. With this policy, the job leaves the release alone until you repair it.
+  - en: An earlier install or upgrade failed or was interrupted. With this policy, the job leaves the release alone until you fix it.
     ru: Предыдущая установка или обновление завершились ошибкой или были прерваны. При такой политике задание не трогает релиз, пока вы его не исправите.
   - en: The Helm controller job stops because the release is {status} and failurePolicy is abort
     ru: 'Задание Helm-контроллера остановлено: релиз в состоянии {status}, а failurePolicy равен abort'
@@ -1420,23 +1420,23 @@ texts:
     ru: Добавьте devnode "^sd[a-z0-9]+" в раздел blacklist файла /etc/multipath.conf и перезапустите multipathd.
   - en: This rule excludes every SCSI disk. If the node boots from a SAN or uses multipath storage, add blacklist_exceptions for those disks first.
     ru: Это правило исключает все SCSI-диски. Если узел загружается из SAN или использует хранилище с multipath, сначала добавьте эти диски в blacklist_exceptions.
-  - en: The file system is checked before the volume is mounted. If a repair needs confirmation, the mount fails until you run fsck manually.
+  - en: The file system is checked before the volume is mounted. If a correction needs confirmation, the mount fails until you run fsck manually.
     ru: Перед монтированием тома проверяется файловая система. Если исправление требует подтверждения, монтирование не проходит, пока вы не запустите fsck вручную.
-  - en: The file system of the volume has errors that fsck cannot repair automatically
+  - en: The file system of the volume has errors that fsck cannot correct automatically
     ru: В файловой системе тома есть ошибки, которые fsck не может исправить автоматически
   - en: Read the full fsck output in the events of the pod.
     ru: Прочитайте полный вывод fsck в событиях пода.
   - en: Scale the workload to zero, and attach the volume to a node without mounting it (for Longhorn, in its UI).
     ru: Уменьшите число реплик приложения до нуля и подключите том к узлу, не монтируя его (для Longhorn это делается в его интерфейсе).
-  - en: The workload is stopped during the repair.
+  - en: The workload is stopped while fsck runs.
     ru: На время исправления приложение остановлено.
   - en: List the errors without changing anything.
     ru: Выведите ошибки, ничего не меняя.
   - en: Take a snapshot or a backup of the volume.
     ru: Создайте снимок или резервную копию тома.
-  - en: Repair the file system, detach the volume, and scale the workload up.
+  - en: Correct the errors, detach the volume, and scale the workload up.
     ru: Исправьте файловую систему, отключите том и снова запустите приложение.
-  - en: 'The repair can lose data: fsck removes or truncates damaged files.'
+  - en: 'This can lose data: fsck removes or truncates damaged files.'
     ru: 'Возможна потеря данных: fsck удаляет или обрезает поврежденные файлы.'
   - en: By default, each replica needs a different node. The node and its disk must allow scheduling, have enough space, and match the tags of the volume.
     ru: По умолчанию каждой реплике нужен отдельный узел. Узел и его диск должны разрешать размещение, иметь достаточно места и соответствовать тегам тома.
