@@ -236,7 +236,7 @@ QVector<const CauseRule *> RunbookIndex::search(const QString &query) const
     const QStringList words = wordsOf(query).mid(0, kMaxWords);
     const QStringList prefixes =
         mapped(words, [](const QString &each) { return QString(quoted(each) + u'*'); });
-    QVector<const CauseRule *> found = QVector{find(query.trimmed())} + ofAlertsIn(query);
+    QVector<const CauseRule *> found = QList{find(query.trimmed())} + ofAlertsIn(query);
     found += words.size() >= kMinWordsOfMessage ? closestTo(query, kClosestInSearch)
                                                 : QVector<const CauseRule *>();
     return withoutRepeats(found + matching(prefixes.join(u' '), m_runbooks.size(), 0));

@@ -4,6 +4,7 @@
 #include "report/summary/relatedrunbooks.h"
 
 #include "core/lists.h"
+#include "core/overallhealth.h"
 #include "knowledge/runbookindex.h"
 #include "match/logrecord.h"
 #include "report/document/causepage.h"
