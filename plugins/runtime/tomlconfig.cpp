@@ -222,8 +222,9 @@ void readContainerdConfig(const Artifact &artifact, FactSink &sink)
     for (const Part &part : partsOf(artifact)) {
         const PartFacts facts(artifact, part, sink);
         // Without a file, `config dump` of containerd 1.6 fails instead of printing its defaults.
-        if (artifact.note == QLatin1String("pasted")
-            && part.text.startsWith("containerd: failed to load TOML")) {
+        static const QRegularExpression noFile(
+            QStringLiteral("\\Acontainerd: failed to load TOML: .*no such file or directory\\s*\\z"));
+        if (artifact.note == QLatin1String("pasted") && QString::fromUtf8(part.text).contains(noFile)) {
             facts.add(QStringLiteral("runtime.cgroup-driver"), QStringLiteral("cgroupfs"), 1);
             continue;
         }

@@ -67,18 +67,27 @@ private slots:
         QCOMPARE(narrated(pasted).headline.causeId, parts.first());
     }
 
-    void theStoryIsConfirmedWithoutAConfigFile()
+    void onlyAMissingConfigFileConfirmsTheStory_data()
     {
+        QTest::addColumn<QString>("output");
+        QTest::addColumn<bool>("isConfirmed");
+        const QString failed = u"containerd: failed to load TOML: /etc/containerd/config.toml: "_s;
+        const QString missing = failed + u"open /etc/containerd/config.toml: no such file or directory\n"_s;
+        QTest::newRow("missing") << missing << true;
+        QTest::newRow("created since") << QString(missing + u"SystemdCgroup = true\n"_s) << false;
+        QTest::newRow("invalid") << QString(failed + u"(12, 3): duplicated tables\n"_s) << false;
+    }
+
+    void onlyAMissingConfigFileConfirmsTheStory()
+    {
+        QFETCH(const QString, output);
         QFile story(inSources("tests/data/story/pasted.txt"));
         QVERIFY(story.open(QIODevice::ReadOnly));
         Case pasted = caseOf(QString::fromUtf8(story.readAll()));
-        addFollowUp(pasted,
-                    caseOf(u"containerd: failed to load TOML: /etc/containerd/config.toml: open "
-                           "/etc/containerd/config.toml: no such file or directory\ncgroupDriver: systemd"_s),
-                    m_plugins.knowledge().probes());
+        addFollowUp(pasted, caseOf(output + u"cgroupDriver: systemd"_s), m_plugins.knowledge().probes());
         const CauseVerdict first = diagnosed(pasted).causes.value(0);
-        QCOMPARE(first.id, u"containerd-systemdcgroup-false");
-        QCOMPARE(first.confidence, Confidence::Confirmed);
+        QTEST(first.id == u"containerd-systemdcgroup-false" && first.confidence == Confidence::Confirmed,
+              "isConfirmed");
     }
 
     void aSentenceLeavesOutANodeWithoutAName()
