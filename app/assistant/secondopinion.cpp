@@ -4,7 +4,7 @@
 #include "assistant/secondopinion.h"
 
 #include "anonymize/textaliases.h"
-#include "assistant/quotations.h"
+#include "report/summary/quotations.h"
 #include "core/json.h"
 #include "core/lists.h"
 #include "guard/secretfilter.h"

@@ -4,6 +4,7 @@
 #include "report/summary/modelanswer.h"
 
 #include "report/formats/jsonvalues.h"
+#include "report/summary/quotations.h"
 #include "report/visibletext.h"
 
 #include <QRegularExpression>
@@ -54,10 +55,9 @@ static_assert(std::size(kModelFailures) == size_t(ModelFailure::Reason::Stopped)
 AnswerPassage passageOfLine(QString line, const ModelAnswer &answer)
 {
     using enum AnswerPassage::Kind;
-    static const QRegularExpression quote(uR"re(^[ \t*\d.)-]*>[ \t]*(?|`(.+)`|"([^"]+)"|(.+?))[ \t]*$)re"_s);
     static const QRegularExpression markup(uR"(^#+ +|\*\*(?=\S)|(?<=\S)\*\*|`)"_s);
     static const QRegularExpression bullet(uR"(^\s*[*-] +)"_s);
-    if (const QString quoted = quote.match(line).captured(1).simplified(); !quoted.isEmpty()) {
+    if (const QString quoted = blockQuotation(line); !quoted.isEmpty()) {
         return {answer.quotesFound.contains(quoted) ? QuoteFound : QuoteNotFound, quoted};
     }
     return {Text, line.replace(bullet, u"• "_s).remove(markup).trimmed()};

@@ -5,7 +5,7 @@
 
 #include "anonymize/textaliases.h"
 #include "assistant/mcpserver.h"
-#include "assistant/quotations.h"
+#include "report/summary/quotations.h"
 #include "assistant/secondopinion.h"
 #include "core/json.h"
 #include "demo/demonode.h"

@@ -8,7 +8,9 @@
 
 namespace gordian {
 
-/// Lines that start with ">", and three or more words in double quotes outside of code.
+/// The text of a line that starts with ">". Empty for any other line.
+QString blockQuotation(const QString &line);
+/// Block quotations, and three or more words in double quotes outside of code.
 QStringList quotationsIn(const QString &answer);
 /// `evidence` has simplified white space. Only the ends may be elided: a gap could hide a "not".
 bool isQuotedFrom(const QString &quotation, const QString &evidence);
