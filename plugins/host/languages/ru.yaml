@@ -2761,7 +2761,5 @@ texts:
     ru: "Ядро завершает процессы: на узле закончилась память"
   - en: "The kernel is not killing processes for lack of memory"
     ru: "Ядро не завершает процессы из-за нехватки памяти"
-  - en: "The kubelet reports that the node ran out of memory"
-    ru: "kubelet сообщает, что на узле закончилась память"
   - en: "whether the node ran out of memory"
     ru: "не закончилась ли память на узле"

@@ -13,8 +13,11 @@ impact: Containers exit with code 137, and the node may become NotReady.
 diagnosis: The kernel has killed processes for lack of memory on the whole node, and little is available now or it happens repeatedly.
 proof: check host.out-of-memory is failed
 supports:
-  - strong: seen host.log.system-oom within 10 minutes
-excludedBy: seen host.log.oom-control-plane within 10 minutes
+  - strong: seen workloads.log.oom-node within 10 minutes
+excludedBy:
+  any:
+    - seen host.log.oom-control-plane within 10 minutes
+    - check host.out-of-memory is healthy and host.memory-available-kb above 102400
 prior: 0.3
 explains: [host.out-of-memory, host.memory, workloads, firewall.kubelets]
 decidedBy: [host.kernel-log, host.memory]
@@ -38,13 +41,6 @@ checks:
             - seen host.log.oom-machine 3 times within 2 minutes and host.memory-available-kb exists
         failed: The kernel is killing processes because the node is out of memory
     otherwise: {healthy: The kernel is not killing processes for lack of memory}
-
-signatures:
-  host.log.system-oom:
-    component: host
-    title: The kubelet reports that the node ran out of memory
-    in: [host.units]
-    pattern: 'System OOM encountered|^(?:\[[^\]]*\] |.* kernel: )Out of memory: Kill(?:ed)? process'
 
 questions:
   node-memory:
