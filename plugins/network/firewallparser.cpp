@@ -79,6 +79,9 @@ bool calls(const Rule &rule)
     return rule.action == Rule::Action::Jump || rule.action == Rule::Action::Goto;
 }
 
+/// The default pod and Service CIDRs of kubeadm with Flannel, and of k3s and RKE2.
+const QRegularExpression kInnerRange(uR"(^10\.(?:(?:244|42|43)\.0\.0/16|96\.0\.0/12)$)"_s);
+
 /// A packet that opens a connection, from anywhere.
 PacketFields requestTo(int port)
 {
@@ -99,11 +102,9 @@ Applies appliesToPeer(Rule rule, const PacketFields &packet)
     const auto isOn = [](const Match &match, QStringView end) {
         return match.fields.size() == 1 && match.fields.first().endsWith(end);
     };
-    // The default pod and Service CIDRs of kubeadm with Flannel, and of k3s and RKE2.
-    static const QRegularExpression innerRange(uR"(^10\.(?:(?:244|42|43)\.0\.0/16|96\.0\.0/12)$)"_s);
     const auto staysInside = [&](const Match &match) {
         return !match.isNegated && (isOn(match, u"ifname") || isOn(match, u"saddr"))
-            && match.values.filter(isOn(match, u"saddr") ? innerRange : innerInterface) == match.values;
+            && match.values.filter(isOn(match, u"saddr") ? kInnerRange : innerInterface) == match.values;
     };
     if ((calls(rule) && rule.argument.contains(clusterChain))
         || std::ranges::any_of(rule.matches, staysInside)) {
@@ -172,6 +173,7 @@ public:
                 m_iptablesHooks.insert(isNft ? QString() : chain.name);
             }
         }
+        reportTrustedSources(set);
         const auto isFromCluster = [](const Chain &chain) {
             return chain.name.startsWith(u"KUBE-SERVICES") || chain.name.startsWith(u"cali-");
         };
@@ -182,6 +184,20 @@ public:
     }
 
 private:
+    /// Networks from which everything is accepted, and which may be those of the nodes.
+    void reportTrustedSources(const Ruleset &set)
+    {
+        static const QRegularExpression accepted(
+            uR"((?:^-A \S*(?i:input)\S* -s |ip saddr )([\d./]+) (?:-j ACCEPT|goto \S+_IN_trusted))"_s);
+        for (const ArtifactLine &line : set.lines) {
+            const QString source = accepted.match(QString::fromUtf8(line.text)).captured(1);
+            if (!source.isEmpty() && !source.contains(kInnerRange)) {
+                m_sink.add(factAt(sourceAt(m_artifact, line, line), u"firewall.trusted-source"_s, source,
+                                  source.section(u'/', 0, 0)));
+            }
+        }
+    }
+
     void evaluateHook(const Ruleset &set, const Chains &chains, Chain base)
     {
         for (Rule &rule : base.rules) {

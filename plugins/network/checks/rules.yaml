@@ -19,6 +19,8 @@ facts:
   firewall.blocks: {type: text, from: [firewall.rules]}
   firewall.blocks-outgoing: {type: text, from: [firewall.rules]}
   firewall.forward-drops: {type: text, from: [firewall.rules]}
+  # A network from which everything is accepted, other than a default pod or Service CIDR.
+  firewall.trusted-source: {type: text, from: [firewall.rules]}
   # For each base chain of iptables and nftables. False if it drops every new connection, whatever its addresses.
   firewall.forwards-pods: {type: bool, from: [firewall.rules]}
   firewall.incompatible-table:

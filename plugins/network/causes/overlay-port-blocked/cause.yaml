@@ -32,7 +32,7 @@ supports:
 excludedBy: connectivity.located is not policy on any node
 contradicts:
   # It may be the network of the nodes.
-  - moderate: firewall.trusted-source not in [10.244.0.0/16, 10.96.0.0/12, 10.42.0.0/16, 10.43.0.0/16] and seen request-from-pod-failed
+  - moderate: firewall.trusted-source exists and seen request-from-pod-failed
 prior: 0.2
 explains: [cni]
 decidedBy: [firewall.rules, network.addresses]
@@ -67,10 +67,6 @@ checks:
     otherwise: {unknown: 'No VXLAN detected'}
 
 facts:
-  firewall.trusted-source:
-    type: text
-    from: [firewall.rules]
-    pattern: '(?:^-A \S*(?i:input)\S* -s |ip saddr )(?P<value>(?P<subject>[\d.]+)(?:/\d+)?) (?:-j ACCEPT|goto \S+_IN_trusted)'
   network.vxlan-socket:
     type: text
     from: [network.listeners]
