@@ -101,10 +101,21 @@ bool ModelForm::isComplete() const
     return settings().isValid() && m_timeout->hasAcceptableInput();
 }
 
+Secret ModelForm::typedKey() const
+{
+    return Secret(m_key->text().trimmed().toUtf8());
+}
+
+void ModelForm::saveKey()
+{
+    if (const Secret key = typedKey(); !key.isEmpty()) {
+        m_keyring.write(settings().keyName(), key);
+    }
+}
+
 void ModelForm::withKey(QObject *context, const std::function<void(const Secret &)> &use)
 {
-    if (const Secret key(m_key->text().trimmed().toUtf8()); !key.isEmpty()) {
-        m_keyring.write(settings().keyName(), key);
+    if (const Secret key = typedKey(); !key.isEmpty()) {
         use(key);
     } else {
         m_keyring.read(settings().keyName(), context,

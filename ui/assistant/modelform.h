@@ -27,13 +27,16 @@ public:
 
     ModelSettings settings() const;
     bool isComplete() const;
-    /// Passes the typed key, which it also saves, or else the saved one, if `context` still exists by then.
+    /// Passes the typed key, or else the saved one, if `context` still exists by then.
     void withKey(QObject *context, const std::function<void(const Secret &)> &use);
+    /// Call it once the model has answered, so that a mistyped key does not replace a working one.
+    void saveKey();
 
 signals:
     void changed();
 
 private:
+    Secret typedKey() const;
     void build();
     void addField(QWidget *field, const QString &title);
     void showProvider();

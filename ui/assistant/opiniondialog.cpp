@@ -158,6 +158,7 @@ void OpinionDialog::send()
     connect(opinion, &SecondOpinion::failed, this, [this](const ModelFailure &why) {
         setStatus(false, modelFailureText(why, m_language.phrases()));
     });
+    connect(opinion, &SecondOpinion::answered, m_form, &ModelForm::saveKey);
     connect(opinion, &SecondOpinion::answered, this, &QDialog::accept);
     m_form->withKey(opinion, [opinion](const Secret &key) { opinion->start(key); });
 }
