@@ -242,18 +242,22 @@ void PastedTextView::setNotice(Health tone, const QString &text)
     }
 }
 
-void PastedTextView::showOpinion()
+void PastedTextView::showVerdictTab()
 {
     m_tabs->setCurrent(0);
     setCompact(m_isCompact);
+}
+
+void PastedTextView::showOpinion()
+{
+    showVerdictTab();
     // Its height is known once the layouts have run.
     QTimer::singleShot(0, this, [this] { m_scroller->verticalScrollBar()->setValue(m_opinion->y()); });
 }
 
 void PastedTextView::focusOutput()
 {
-    m_tabs->setCurrent(0);
-    setCompact(m_isCompact);
+    showVerdictTab();
     m_output->setFocus();
     m_scroller->ensureWidgetVisible(m_output);
 }

@@ -50,6 +50,7 @@ private:
     void connectSignals();
     void setQuestion(const DiagnosisContext &context);
     QString submitText() const;
+    void showVerdictTab();
 
     bool m_isCompact = false;
     SegmentedControl *m_tabs;
