@@ -90,6 +90,47 @@ private slots:
               "isConfirmed");
     }
 
+    void theFirstCommandSettlesACommonCause_data()
+    {
+        QTest::addColumn<QString>("error");
+        QTest::addColumn<QString>("confirming");
+        QTest::addColumn<QString>("refuting");
+        QTest::newRow("swap-enabled")
+            << "E0104 17:45:15.243198 1513 run.go:72] \"command failed\" err=\"failed to run Kubelet: "
+               "running "
+               "with swap on is not supported, please disable swap or set --fail-swap-on flag to false\""
+            << "Swap devices: 1"
+            << "Swap devices: 0";
+        QTest::newRow("apiserver-cert-expired")
+            << "Unable to connect to the server: tls: failed to verify certificate: x509: certificate has "
+               "expired or is not yet valid: current time 2027-01-04T17:01:39Z is after 2027-01-04T17:01:06Z"
+            << "API server: notAfter=Jan  4 17:01:06 2027 GMT\nAPI server: Certificate will expire"
+            << "API server: notAfter=Jan  4 17:05:06 2028 GMT\nAPI server: Certificate will not expire";
+        QTest::newRow("kubectl-without-kubeconfig") << "The connection to the server localhost:8080 was "
+                                                       "refused - did you specify the right host or port?"
+                                                    << "error: current-context must exist in order to minify"
+                                                    << "kubectl uses https://10.0.0.10:6443";
+    }
+
+    void theFirstCommandSettlesACommonCause()
+    {
+        QFETCH(const QString, error);
+        QFETCH(const QString, confirming);
+        QFETCH(const QString, refuting);
+        const QString cause = QLatin1String(QTest::currentDataTag());
+        const auto answered = [&](const QString &output) {
+            Case pasted = caseOf(error);
+            addFollowUp(pasted, caseOf(output), m_plugins.knowledge().probes());
+            return diagnosed(pasted).causes;
+        };
+        const Narrative asking = narrated(caseOf(error));
+        QCOMPARE(asking.headline.causeId, cause);
+        QCOMPARE(asking.headline.next.command, diagnosed(caseOf(error)).next.value(0).command);
+        QCOMPARE(answered(confirming).value(0).id, cause);
+        QCOMPARE(answered(confirming).value(0).confidence, Confidence::Confirmed);
+        QVERIFY(!mapped(answered(refuting), &CauseVerdict::id).contains(cause));
+    }
+
     void aSentenceLeavesOutANodeWithoutAName()
     {
         const Case pasted = caseOf(u"NAME STATUS ROLES AGE VERSION\nw1 NotReady <none> 5m v1.34.3\n"

@@ -7,3 +7,4 @@ probes:
     run: !file served.sh
     seconds: 19
     anyOf: [openssl]
+    recognize: '^API server: (?:notAfter=|Certificate will )'

@@ -1174,8 +1174,8 @@ texts:
     ru: 'Администратор или kubelet с serverTLSBootstrap'
   - en: 'Administrator: kubeadm never renews a CA'
     ru: 'Администратор: kubeadm не обновляет CA'
-  - en: 'For a guided recovery instead, run gordianctl recover certificates on your workstation.'
-    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover certificates на рабочей станции.'
+  - en: 'Instead of these steps, you can use the guided recovery certificates.'
+    ru: 'Вместо этих шагов можно запустить пошаговое восстановление certificates.'
   - en: 'The control plane certificates on {node} expired on {certificate.not-after}'
     ru: 'Сертификаты control plane на {node} истекли {certificate.not-after}'
   - en: 'A control plane certificate on disk has expired'
@@ -1274,3 +1274,7 @@ texts:
     ru: 'Перезапустите компонент.'
   - en: Renew apiserver.crt.
     ru: Обновите apiserver.crt.
+  - en: 'on a control plane node, whether the certificate has expired by the clock of that node'
+    ru: 'на узле control plane: истёк ли сертификат по часам этого узла'
+  - en: 'as the user whose kubectl fails, whether it has a kubeconfig with a server'
+    ru: 'от имени пользователя, у которого не работает kubectl: есть ли у него kubeconfig с адресом сервера'

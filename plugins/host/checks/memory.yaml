@@ -27,7 +27,7 @@ probes:
       show "$ROOT/proc/meminfo" "$ROOT/proc/swaps" "$ROOT/proc/loadavg"
       show "$ROOT/proc/pressure/cpu" "$ROOT/proc/pressure/memory" "$ROOT/proc/pressure/io"
     kilobytes: 64
-    recognize: '^(MemTotal|MemAvailable|SwapTotal): +\d+ kB|^(?:Mem|Swap): +\d|^Filename\s+Type\s+Size|^/\S+\s+(partition|file)\s+\d+\s+\d+\s+-?\d+'
+    recognize: '^(MemTotal|MemAvailable|SwapTotal): +\d+ kB|^(?:Mem|Swap|Swap devices): +\d|^Filename\s+Type\s+Size|^/\S+\s+(partition|file)\s+\d+\s+\d+\s+-?\d+'
 
 signatures:
   host.text.memory-short:

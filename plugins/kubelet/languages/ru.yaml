@@ -2033,3 +2033,5 @@ texts:
     ru: Перечислены адреса узлов
   - en: "The client of kubectl exec or port-forward disconnected"
     ru: "Клиент kubectl exec или port-forward отключился"
+  - en: 'whether swap is still on. If it is, run swapoff -a and remove it from /etc/fstab'
+    ru: 'включён ли swap до сих пор. Если да, выполните swapoff -a и удалите его из /etc/fstab'

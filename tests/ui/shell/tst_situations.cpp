@@ -53,7 +53,7 @@ void TestSituations::initialViewShowsVerdict_data()
     row("healthy", "^No issues found on cp1$", "Checks passed: \\d+", None);
     row("half-reached", "^6 of 8 nodes could not be diagnosed", "w2", TryAgain);
     row("stopped", "^Stopped at \\d+%: no result$", "stopped before all data", RunDiagnosis);
-    row("pasted", "node-3.*kubelet|kubelet on node-3", "[Ss]wap", Steps);
+    row("pasted", "node-3.*kubelet|kubelet on node-3", "[Ss]wap", Ask);
     row("harmless", "^No failures found in this text$", "^Harmless: ", RunDiagnosis);
     row("ten-nodes", "^No pod can start or restart on w3, w6, w9\\. Down: kubelet on w3, w6, w9\\.$",
         "^Root cause \\(confirmed\\): .* w3, w6, w9", FixRun);

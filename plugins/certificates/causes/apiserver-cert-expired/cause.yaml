@@ -32,8 +32,10 @@ proof:
         - all:
             - certificate.validity[{path.apiserver-cert}] is expired
             - not certificate.validity[served:6443] exists
+        - certificates.printed-expiry is expire
 excludedBy:
   any:
+    - certificates.printed-expiry is "not expire"
     - seen certificates.log.microk8s-expired within 5 minutes
     - seen certificates.log.k0s-expired within 5 minutes
     - certificate.validity[/var/lib/k0s/pki/server.crt] is expired
@@ -78,9 +80,19 @@ steps:
     risk: The API is unavailable for a few seconds
   - text: Verify that port 6443 serves the renewed certificate.
     command: openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -dates
-  - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
+  - text: Instead of these steps, you can use the guided recovery certificates.
 recovery: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
+
+questions:
+  apiserver-cert-expiry:
+    confirms: [apiserver-cert-expired]
+    if: true
+    ask: "openssl x509 -in {path.apiserver-cert} -noout -enddate -checkend 0 | sed 's/^/API server: /'; date -u"
+    reason: on a control plane node, whether the certificate has expired by the clock of that node
+
+facts:
+  certificates.printed-expiry: {type: text, from: [certificates.served], pattern: '^API server: Certificate will (?P<value>(?:not )?expire)$'}
 
 signatures:
   certificates.log.registry-expired:

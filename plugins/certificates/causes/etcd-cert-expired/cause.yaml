@@ -75,7 +75,7 @@ steps:
       back.
     command: mv {path.manifests}/etcd.yaml /root/ && sleep 20 && mv /root/etcd.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
-  - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
+  - text: Instead of these steps, you can use the guided recovery certificates.
 recovery:
   # kubeadm cannot renew the etcd certificates of Kubespray; a fix does.
   - {if: 'not certificate.validity[{path.etcd-pki}/ca.pem] exists', use: certificates}

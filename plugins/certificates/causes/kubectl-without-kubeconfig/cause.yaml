@@ -30,9 +30,12 @@ proof:
   any:
     - certificates.operator-kubeconfig[login] in [removed, unreadable]
     - certificates.operator-kubeconfig[login] is absent and check certificates.operator-kubeconfig is degraded
+    - seen certificates.client.falls-back and certificates.kubectl-server is "current-context must exist"
+excludedBy: certificates.kubectl-server is https
 supports:
   - {if: seen certificates.client.falls-back, weight: 2.2}
   - moderate: seen certificates.client.unreadable
+  - moderate: certificates.kubectl-server is "current-context must exist"
 contradicts:
   - moderate: seen kubelet.log.kubeadm-gave-up
   - moderate: seen kubelet.log.api-refused
@@ -52,6 +55,19 @@ steps:
 sources:
   - https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
   - https://docs.k3s.io/cluster-access
+
+questions:
+  kubectl-server:
+    confirms: [kubectl-without-kubeconfig]
+    if: true
+    ask: "kubectl config view --minify | sed -n 's/ *server:/kubectl uses/p'"
+    reason: as the user whose kubectl fails, whether it has a kubeconfig with a server
+
+facts:
+  certificates.kubectl-server:
+    type: text
+    from: [certificates.kubeconfigs]
+    pattern: '^(?:kubectl uses|error:) (?P<value>https|current-context must exist)'
 
 signatures:
   certificates.client.falls-back:

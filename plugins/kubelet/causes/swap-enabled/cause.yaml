@@ -21,7 +21,8 @@ proof:
     - any:
         - any: [kubelet.unit-sub is auto-restart, kubelet.restarts at least 3 and kubelet.started at least now-30s]
         - kubelet.unit-active in [activating, failed]
-excludedBy: kubelet.healthz is ok
+        - host.swap-count above 0
+excludedBy: kubelet.healthz is ok or host.swap-count is 0
 supports:
   - hint: seen kubelet.log.never-healthy
   - moderate: seen host.log.swap-listed and seen host.log.kubelet-exits
@@ -29,6 +30,7 @@ supports:
   - strong: seen kubelet.log.swap
   - strong: seen host.log.swap and not seen kubelet.log.swap
   - moderate: seen host.log.swap-in-use
+  - moderate: host.swap-count above 0
   - hint: seen host.log.swap-warning
   - strong: seen host.log.swap-warning and (seen kubelet.log.check-failed or seen kubelet.log.kubeadm-gave-up or seen kubelet.log.exited)
 contradicts:
@@ -46,6 +48,17 @@ steps:
 sources:
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/
   - https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
+
+questions:
+  swap-count:
+    confirms: [swap-enabled]
+    if: seen kubelet.log.swap
+    # The kubelet reads this file. In a container, /proc/meminfo may show no swap.
+    ask: 'echo "Swap devices: $(grep -c ^/ /proc/swaps)"'
+    reason: whether swap is still on. If it is, run swapoff -a and remove it from /etc/fstab
+
+facts:
+  host.swap-count: {type: int, from: [host.memory], pattern: '^Swap devices: (?P<value>\d+)$'}
 
 signatures:
   host.log.swap-warning:
