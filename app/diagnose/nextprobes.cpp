@@ -48,6 +48,7 @@ private:
     RuleEvaluator &m_eval;
     const Diagnosis &m_diagnosis;
     QVector<NextProbe> m_questions;
+    QVector<NextProbe> m_repeating; ///< they begin with a command that was answered
 };
 
 /// A component's client has credentials only on the nodes that run the component.
@@ -99,10 +100,12 @@ void Suggester::add(const NextProbe &question, bool isDeciding)
     const bool isClosed = isDeciding ? hasNote(question.command, facts().investigated(), kNoOutputNote)
                                      : wasAnswered(question.command, facts().investigated());
     if (!question.command.isEmpty() && !isClosed && m_questions.size() < kMaxQuestions
-        && std::ranges::none_of(m_questions, includesCommand)
+        && std::ranges::none_of(m_questions + m_repeating, includesCommand)
         && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand) && !isCollected(question)) {
-        m_questions.append(question);
-        m_questions.last().node = nodeToRunOn(question);
+        // Output that is mostly known already must not come before a command that shows something new.
+        const bool repeats = !isDeciding
+            && wasAnswered(question.command.section(QLatin1String("; "), 0, 0), facts().investigated());
+        (repeats ? m_repeating : m_questions).emplace_back(question).node = nodeToRunOn(question);
     }
 }
 
@@ -253,6 +256,7 @@ QVector<NextProbe> Suggester::run()
         suggestForSymptoms(live, 1);
         suggestUncollected();
     }
+    m_questions += m_repeating.mid(0, kMaxQuestions - m_questions.size());
     suggestForSymptoms(pasted, first.confidence == Confidence::Likely ? 0 : 3, true);
     return m_questions;
 }

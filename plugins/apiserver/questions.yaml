@@ -88,6 +88,7 @@ questions:
     if:
       any:
         - seen apiserver.text.etcd-check-fails
+        - seen apiserver.text.no-roles
         - seen apiserver.log.etcd-timeout
         - seen apiserver.log.etcd-unreachable
         - seen etcd.log.no-leader
@@ -144,6 +145,13 @@ signatures:
     title: The API server reports that etcd is not ready
     in: ['*']
     pattern: '\[-\]etcd\S* failed'
+  # The default role system:public-info-viewer lets everyone read these paths.
+  apiserver.text.no-roles:
+    component: apiserver
+    health: degraded
+    title: The API server has not loaded its roles from etcd
+    in: ['*']
+    pattern: 'forbidden: User "[^"]+" cannot get path "/(?:readyz|livez|healthz|version)"'
   apiserver.text.no-pod-log:
     component: apiserver
     health: healthy

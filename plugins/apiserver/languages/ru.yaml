@@ -1065,3 +1065,5 @@ texts:
     ru: У пода control plane нет лога
   - en: The API server reports that etcd is not ready
     ru: API-сервер сообщает, что etcd не готов
+  - en: 'The API server has not loaded its roles from etcd'
+    ru: 'API-сервер не загрузил роли из etcd'
