@@ -87,7 +87,11 @@ CauseRule runbookOf(const ErrorPattern &error)
     CauseRule runbook;
     runbook.id = error.id;
     runbook.component = error.component;
-    runbook.title = general(error.title);
+    runbook.title = error.title;
+    for (QString &title : runbook.title.byLanguage) { // it has no command whose placeholder it could name
+        title.remove(u": {object}"_s).replace(u"{object}"_s, u"…"_s);
+    }
+    runbook.title = general(runbook.title);
     runbook.why = general(error.why);
     runbook.sources = error.sources;
     for (const FixStep &step : error.steps) {
