@@ -3,7 +3,7 @@ questions:
     order: 22
     if: seen cni.text.cross-node
     ask: 'ip -d link show type vxlan; ip route; ip neigh show nud permanent; bridge fdb | grep dst; iptables -S | grep -v KUBE; ethtool -k TUNNEL | grep checksum; timeout 20 tcpdump -vvni any -c 20 udp port 8472 or udp port 4789'
-    reason: 'on both nodes, whether tunnel addresses match and packets arrive intact; with SSH access, "gordianctl network NODE..." locates the drop'
+    reason: 'on both nodes, whether tunnel addresses match and packets arrive intact; with SSH access, Gordian locates the drop'
 
   pod-egress:
     order: 18

@@ -13,7 +13,7 @@ questions:
     order: 19
     if: seen coredns.text.dns-path
     ask: 'kubectl -n kube-system get pods,services,endpoints -l k8s-app=kube-dns -o wide; kubectl get networkpolicies -A; kubectl exec POD -- sh -c "cat /etc/resolv.conf; nslookup kubernetes.default COREDNS_POD_IP"; kubectl logs -n kube-system -l k8s-app=kube-dns --tail 30'
-    reason: 'whether CoreDNS, its Service or the pod network fails; with SSH access, "gordianctl network NODE..." tests each one'
+    reason: 'whether CoreDNS, its Service or the pod network fails; with SSH access, Gordian tests each one'
 
   dns-delay:
     order: 15

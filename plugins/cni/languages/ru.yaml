@@ -46,8 +46,8 @@ texts:
     ru: 'имеет ли flannel.1 те MAC- и IP-адреса, которых ждут другие узлы, и не управляет ли им сетевой менеджер'
   - en: 'whether the node forwards and masquerades traffic from the pod CIDR'
     ru: 'пересылает ли узел трафик из CIDR подов и применяет ли masquerade'
-  - en: 'on both nodes, whether tunnel addresses match and packets arrive intact; with SSH access, "gordianctl network NODE..." locates the drop'
-    ru: 'на обоих узлах: совпадают ли адреса туннеля и доходят ли пакеты целыми; при доступе по SSH место потери найдёт "gordianctl network NODE..."'
+  - en: 'on both nodes, whether tunnel addresses match and packets arrive intact; with SSH access, Gordian locates the drop'
+    ru: 'на обоих узлах: совпадают ли адреса туннеля и доходят ли пакеты целыми; при доступе по SSH место потери найдёт Gordian'
   - en: 'Increase bpf.mapDynamicSizeRatio, or shorten conntrackGCInterval.'
     ru: 'Увеличьте bpf.mapDynamicSizeRatio или сократите conntrackGCInterval.'
   - en: 'The Cilium BPF conntrack map is full'
@@ -540,11 +540,8 @@ texts:
   - en: Restart calico-node on this node to refresh the token.
     ru: Перезапустите calico-node на этом узле, чтобы обновить токен.
   - en: >-
-      Routes are preserved; network policy updates and BGP pause for a few seconds. For manifest-based installs, the
-      namespace is kube-system.
-    ru: >-
-      Маршруты сохранятся; обновление сетевых политик и работа BGP приостановятся на несколько секунд. Если Calico установлен из манифеста, укажите
-      namespace kube-system.
+      Routes are preserved; network policy updates and BGP pause for a few seconds.
+    ru: Маршруты сохранятся; обновление сетевых политик и работа BGP приостановятся на несколько секунд.
   - en: If the issue recurs daily, check that CALICO_MANAGE_CNI is not false.
     ru: Если сбой повторяется ежедневно, проверьте, что CALICO_MANAGE_CNI не равен false.
   - en: API server received an expired token

@@ -99,10 +99,10 @@ texts:
   - en: A container on {node} keeps exiting on its own
     ru: 'Процесс в контейнере на {node} постоянно завершается сам по себе'
   - en: >-
-      The cluster is healthy. The application exits, and the kubelet restarts it with an increasing delay. The reason is
+      The application exits, and the kubelet restarts it with an increasing delay. The reason is
       in the container log.
     ru: >-
-      Кластер исправен. Приложение завершается, а kubelet перезапускает его с растущей задержкой. Причина — в логе
+      Приложение завершается, а kubelet перезапускает его с растущей задержкой. Причина — в логе
       контейнера.
   - en: The pod is in CrashLoopBackOff and not Ready, so it receives no Service traffic.
     ru: Под в состоянии CrashLoopBackOff и не готов, поэтому не получает трафик от Service.
@@ -143,10 +143,10 @@ texts:
   - en: '{node} cannot pull a workload image'
     ru: '{node} не может скачать образ приложения'
   - en: >-
-      The cluster is healthy, but a pod uses an image that is not in the registry or requires authentication. Typical
+      A pod uses an image that is not in the registry or requires authentication. Typical
       causes: a typo, a nonexistent tag, a missing or wrong pull secret, a rate limit, or a different CPU architecture.
     ru: >-
-      Кластер исправен, но под использует образ, которого нет в реестре или для которого нужна аутентификация. Типичные
+      Под использует образ, которого нет в реестре или для которого нужна аутентификация. Типичные
       причины: опечатка, несуществующий тег, отсутствующий или неверный pull secret, лимит запросов, другая архитектура
       CPU.
   - en: The pod stays in ErrImagePull or ImagePullBackOff, and the rollout does not complete.

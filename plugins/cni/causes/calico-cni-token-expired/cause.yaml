@@ -31,12 +31,10 @@ steps:
   - text: Check the modification time of calico-kubeconfig without printing its contents.
     command: ls -l --time-style=full-iso {path.cni-config}/calico-kubeconfig
   - text: Restart calico-node on this node to refresh the token.
-    command: kubectl -n calico-system delete pod -l k8s-app=calico-node --field-selector spec.nodeName={node}
-    risk: >-
-      Routes are preserved; network policy updates and BGP pause for a few seconds. For manifest-based installs, the
-      namespace is kube-system.
+    command: kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}
+    risk: Routes are preserved; network policy updates and BGP pause for a few seconds.
   - text: If the issue recurs daily, check that CALICO_MANAGE_CNI is not false.
-    command: kubectl -n calico-system get daemonset calico-node -o yaml | grep -A1 'CALICO_MANAGE_CNI'
+    command: kubectl get daemonset -A --field-selector metadata.name=calico-node -o yaml | grep -A1 'CALICO_MANAGE_CNI'
 sources:
   - https://github.com/projectcalico/calico/issues/6546
   - https://github.com/projectcalico/calico/issues/8777

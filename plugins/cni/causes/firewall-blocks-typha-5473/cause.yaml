@@ -45,7 +45,7 @@ explains: [typha, cni]
 decidedBy: [cni.agent-log, firewall.rules]
 steps:
   - text: Test port 5473 from this node.
-    command: kubectl -n calico-system get pods -l k8s-app=calico-typha -o wide; nc -zv -w 3 {your.typha_node} 5473
+    command: kubectl get pods -A -l k8s-app=calico-typha -o wide; nc -zv -w 3 {your.typha_node} 5473
   - text: Open 5473/tcp between the nodes, using the tool that manages the firewall rules.
     command: firewall-cmd --permanent --add-port=5473/tcp && firewall-cmd --reload
     risk: Opens the port to all sources; restrict it to the nodes

@@ -30,7 +30,7 @@ steps:
   - text: 'On the failed node, move the etcd data aside, then rejoin the node as a new member.'
     command: mv {path.manifests}/etcd.yaml /root/ && mv {path.etcd-data} {path.etcd-data}.lost && kubeadm join phase control-plane-join etcd --control-plane
     risk: If the data was restored from an old backup, keep that backup until the member is healthy.
-  - text: For a guided recovery instead, run gordianctl recover etcd-member on your workstation.
+  - text: Instead of these steps, you can use the guided recovery etcd-member.
 recovery:
   - {use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
 sources:

@@ -44,7 +44,7 @@ steps:
       majority is up.
     command: crictl ps -a --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
     risk: This causes no data loss.
-  - text: 'Only if the missing members are permanently lost: run gordianctl recover etcd-quorum on your workstation. Do not restart the survivor first.'
+  - text: 'Only if the missing members are permanently lost: use the guided recovery etcd-quorum. Do not restart the survivor first.'
     risk: Writes that only the lost members hold are lost.
   - text: >-
       On k3s and RKE2, only if the other servers are permanently lost: back up the data and remove the "server:" key

@@ -81,7 +81,7 @@ steps:
       k3s with rke2 in the command.
     command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
     risk: Data is preserved; all other servers are removed from etcd.
-  - text: For a guided recovery instead, run gordianctl recover address-change on your workstation.
+  - text: Instead of these steps, you can use the guided recovery address-change.
 recovery:
   - if: network.address-change exists
     use: address-change

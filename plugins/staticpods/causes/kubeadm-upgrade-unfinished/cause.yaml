@@ -16,7 +16,7 @@ steps:
   - text: Check that kubeadm is no longer running.
     command: 'pgrep -a kubeadm'
   - text: 'Run the same kubeadm upgrade command again. It is idempotent.'
-  - text: For a guided recovery instead, run gordianctl recover upgrade-finish or upgrade-rollback on your workstation.
+  - text: Instead of these steps, you can use the guided recovery upgrade-finish or upgrade-rollback.
 recovery: upgrade-finish
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/#recovering-from-a-failure-state

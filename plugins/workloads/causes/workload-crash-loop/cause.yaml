@@ -9,7 +9,7 @@ messages:
   - 'Back-off restarting failed container'
   - 'failed to "StartContainer" for ... with CrashLoopBackOff'
 why: >-
-  The cluster is healthy. The application exits, and the kubelet restarts it with an increasing delay. The reason is in
+  The application exits, and the kubelet restarts it with an increasing delay. The reason is in
   the container log.
 impact: The pod is in CrashLoopBackOff and not Ready, so it receives no Service traffic.
 diagnosis: >-

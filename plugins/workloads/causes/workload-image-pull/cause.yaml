@@ -12,7 +12,7 @@ messages:
   - 'is waiting to start: trying and failing to pull image'
   - 'failed to resolve reference ... not found'
 why: >-
-  The cluster is healthy, but a pod uses an image that is not in the registry or requires authentication. Typical
+  A pod uses an image that is not in the registry or requires authentication. Typical
   causes: a typo, a nonexistent tag, a missing or wrong pull secret, a rate limit, or a different CPU architecture.
 impact: The pod stays in ErrImagePull or ImagePullBackOff, and the rollout does not complete.
 diagnosis: >-
