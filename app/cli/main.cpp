@@ -21,7 +21,7 @@
 #include "core/system.h"
 #include "core/workdirectory.h"
 #include "demo/demonode.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "diagnose/facts/parserwatchdog.h"
 #include "overview/overview.h"
 #include "pluginhost/pluginhost.h"

@@ -6,7 +6,7 @@
 #include "core/lists.h"
 #include "shared/onworker.h"
 
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "session/investigation.h"
 
 namespace gordian::ui {
@@ -36,7 +36,7 @@ void DiscoveredHosts::look()
         m_delay.start();
         return;
     }
-    if (isHealthyDemo(m_investigation.currentCase())) {
+    if (isRecordedDemo(m_investigation.currentCase())) {
         return; // its addresses are not the user's
     }
     m_isScanning = true;

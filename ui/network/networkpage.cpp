@@ -4,7 +4,7 @@
 #include "network/networkpage.h"
 
 #include "demo/demonode.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "network/networkboard.h"
 #include "report/summary/caseformatter.h"
 #include "session/investigation.h"
@@ -28,7 +28,7 @@ namespace {
 
 bool hasTestableNode(const Case &shown)
 {
-    return !isHealthyDemo(shown) && std::ranges::any_of(shown.nodes, [](const NodeRecord &record) {
+    return !isRecordedDemo(shown) && std::ranges::any_of(shown.nodes, [](const NodeRecord &record) {
         return record.node.via != Via::Offline && !isDemo(record.node);
     });
 }

@@ -10,7 +10,7 @@
 #include "shared/recent.h"
 #include "shell/pastedline.h"
 
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "session/kubeconfigsource.h"
 
 #include <QFileInfo>
@@ -153,7 +153,7 @@ void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &path
     }
     if (found.opened) {
         m_investigation.resume(*found.opened, found.isContinuing ? found.path : QString());
-        if (!found.path.isEmpty() && found.path != healthyDemoCase()) {
+        if (!found.path.isEmpty() && !isRecordedDemo(*found.opened)) {
             Recent::addFile(found.path);
         }
     }

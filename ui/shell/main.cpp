@@ -17,7 +17,7 @@
 #include "core/productversion.h"
 #include "core/system.h"
 #include "core/workdirectory.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "diagnose/facts/parserwatchdog.h"
 #include "pluginhost/pluginhost.h"
 #include "session/clusters/clusterchecker.h"

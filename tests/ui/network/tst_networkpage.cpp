@@ -5,7 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/verdicttext.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "network/hopdiagram.h"
 #include "network/networkboard.h"
 #include "network/networkpage.h"

@@ -5,7 +5,7 @@
 // no unnamed control. GORDIAN_SCREENSHOTS names a directory for screenshots, and GORDIAN_LOOKS is a pattern
 // for their names: see tests/ui/shell/pictures.
 
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "findings/findingsview.h"
 #include "overview/overview.h"
 #include "shared/messagebar.h"

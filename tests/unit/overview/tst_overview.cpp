@@ -7,7 +7,7 @@
 #include "casefile/snapshotrecords.h"
 #include "core/json.h"
 #include "core/lists.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "diagnose/diagnose.h"
 #include "overview/overview.h"
 #include "pluginhost/pluginhost.h"

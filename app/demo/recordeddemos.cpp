@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 
 #include "casefile/snapshotrecords.h"
 #include "core/json.h"
@@ -10,14 +10,24 @@
 
 namespace gordian {
 
+QString recordedDemoCase(const QString &name)
+{
+    return QStringLiteral(":/gordian/demo/%1/cluster.gordian").arg(name);
+}
+
+bool isRecordedDemo(const Case &opened)
+{
+    return opened.id.startsWith(QString(30, u'0')); // tests/lab/pack-demo numbers them
+}
+
 QString healthyDemoCase()
 {
-    return QStringLiteral(":/gordian/demo/healthy/cluster.gordian");
+    return recordedDemoCase(QStringLiteral("healthy"));
 }
 
 bool isHealthyDemo(const Case &opened)
 {
-    return opened.id == QLatin1String("00000000000000000000000000000001"); // set by tests/lab/pack-demo
+    return isRecordedDemo(opened) && opened.id.endsWith(QLatin1String("01"));
 }
 
 ClusterSnapshot healthyDemoBaseline()
