@@ -108,6 +108,25 @@ bool waitsForServer(RuleEvaluator &eval, const Vertices &vertices, const QString
             && std::ranges::any_of(knowledge.component(holder->component)->needs, &Need::otherNodes);
 }
 
+/// The state of applications is in the API. While no server answers, a node's own checks cannot clear them.
+void withholdTenantHealth(const KnowledgeBase &knowledge, QVector<GraphVertex> &vertices)
+{
+    QSet<Health> servers;
+    for (const GraphVertex &vertex : std::as_const(vertices)) {
+        if (!knowledge.component(vertex.component)->client.isEmpty() && vertex.health != Health::Unknown) {
+            servers << (vertex.health == Health::Blocked ? Health::Failed : vertex.health);
+        }
+    }
+    for (GraphVertex &vertex : vertices) {
+        if (servers == QSet{Health::Failed} && vertex.health == Health::Healthy
+            && knowledge.component(vertex.component)->tenant) {
+            vertex.health = Health::Unknown;
+            vertex.reason = UnknownReason::NotCollected;
+            vertex.status = {};
+        }
+    }
+}
+
 /// By finding and by vertex: the vertex of the best confirmed cause that explains it, or that lies there.
 QHash<QString, QString> confirmedOrigins(const QVector<CauseVerdict> &causes)
 {
@@ -262,6 +281,7 @@ void blockFailures(RuleEvaluator &eval, Diagnosis &diagnosis)
             vertex.status = {};
         }
     }
+    withholdTenantHealth(eval.facts().knowledge(), diagnosis.vertices);
 }
 
 } // namespace gordian

@@ -3,6 +3,7 @@
 
 // The rules of "The verdict" in architecture.md, with the built-in packs.
 
+#include "casefile/casestore.h"
 #include "core/lists.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
@@ -34,6 +35,7 @@ private slots:
     void faultsThatBlockEachOtherGetOneFix();
     void aProvenCauseNamesOnlyItsOwnSetting();
     void aCauseRecommendsItsRecovery();
+    void workloadsAreNotHealthyWithoutTheApi();
     void loggingTheFailureOfAnotherIsNotBeingDown();
     void theEngineNamesNoComponentOrProbe();
     void effectsFollowFromTheGraph();
@@ -148,6 +150,19 @@ void TestVerdict::aCauseRecommendsItsRecovery()
         readCaseFixture(inSources("plugins/staticpods/causes/kubeadm-upgrade-unfinished/sick.case"));
     QVERIFY(cluster.has_value());
     QCOMPARE(m_diagnostician->diagnose(*cluster).causes.value(0).recovery, u"upgrade-finish");
+}
+
+void TestVerdict::workloadsAreNotHealthyWithoutTheApi()
+{
+    auto cluster = CaseStore::read(inSources("resources/demo/bad-edit/cluster.gordian"));
+    QVERIFY(cluster.has_value());
+    // As if it was stopped early. With all output, the workloads are blocked.
+    cluster->artifacts.removeIf([](const Artifact &each) {
+        return !each.probe.startsWith(u"kubelet.") && each.probe != u"apiserver.health";
+    });
+    const Diagnosis diagnosis = m_diagnostician->diagnose(*cluster);
+    QCOMPARE(findBy(diagnosis.findings, u"workloads.images", &Finding::id)->health, Health::Healthy);
+    QCOMPARE(findBy(diagnosis.vertices, u"workloads", &GraphVertex::component)->health, Health::Unknown);
 }
 
 void TestVerdict::loggingTheFailureOfAnotherIsNotBeingDown()
