@@ -39,6 +39,10 @@ enum class OverviewField {
     FsyncMs,
     Alarms,
     Certificates,
+    SnapshotDirectories,
+    SnapshotTime,
+    SnapshotSize,
+    SnapshotVerified,
 };
 
 struct OverviewItem {

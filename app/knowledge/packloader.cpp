@@ -379,7 +379,7 @@ Outcome PackLoader::readOutcome(const Cursor &at, const ExpressionPtr &condition
 void PackLoader::readCheck(const Cursor &at)
 {
     if (!at.object({"id", "component", "title", "showsHealth", "state", "observes", "outcomes", "otherwise",
-                    "before", "stops", "steps", "sources"})) {
+                    "before", "stops", "steps", "sources", "recovery"})) {
         return;
     }
     Check result;
@@ -400,6 +400,9 @@ void PackLoader::readCheck(const Cursor &at)
     }
     if (at.has("otherwise")) {
         result.otherwise = readOutcome(at.child("otherwise"), nullptr);
+    }
+    if (at.has("recovery")) {
+        result.recovery = readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references);
     }
     result.before = at.texts("before");
     const QStringList maintenance{kUpgrade, kReboot, kExpiry};

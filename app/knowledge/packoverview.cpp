@@ -11,7 +11,7 @@ void PackLoader::readOverviewItem(const Cursor &at)
         QStringLiteral("component datastore cluster-version control-plane ready address os version runtime "
                        "runtime-version load memory-total memory-available disk-percent pods uptime "
                        "member-name members leader learner raft-index database-size quota fsync-ms alarms "
-                       "certificates")
+                       "certificates snapshot-directories snapshot-time snapshot-size snapshot-verified")
             .split(u' ');
     if (!at.object({"id", "shows", "order", "component", "fact", "subjects", "value", "title", "optional",
                     "renewal"})

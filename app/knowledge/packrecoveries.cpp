@@ -24,6 +24,11 @@ public:
     {
         RecoveryRule rule;
         rule.order = at.integer("order", 50, 0, 1'000);
+        static const QStringList purposes =
+            QStringLiteral("failure renewal backup download restore routine").split(u' ');
+        rule.purpose = RecoveryPurpose(
+            std::max<qsizetype>(0, purposes.indexOf(at.oneOf("purpose", purposes, purposes.first()))));
+        rule.notNeeded = at.has("notNeeded") ? text(at, "notNeeded") : LocalizedText();
         rule.title = text(at, "title");
         rule.effect = text(at, "effect");
         rule.inspections = at.texts("inspect");
@@ -163,8 +168,8 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
     const RecoveryReader reader(knowledge, catalogs, parts);
     QVector<RecoveryRule> rules;
     for (const Cursor &at : uniqueRecords(packs, "recoveries")) {
-        if (!at.object({"order", "title", "effect", "scripts", "inspect", "options", "roles", "checks",
-                        "steps", "verify"})
+        if (!at.object({"order", "purpose", "notNeeded", "title", "effect", "scripts", "inspect", "options",
+                        "roles", "checks", "steps", "verify"})
             || !at.require("verify")) {
             continue;
         }

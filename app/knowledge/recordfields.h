@@ -77,9 +77,11 @@ template <>
 inline constexpr auto kFields<FixStep> = recordfields::all(&FixStep::text, &FixStep::command, &FixStep::risk);
 
 template <>
-inline constexpr auto kFields<Check> = recordfields::all(
-    &Check::id, &Check::component, &Check::title, &Check::outcomes, &Check::otherwise, &Check::healthyCheck,
-    &Check::state, &Check::observes, &Check::before, &Check::stopsComponent, &Check::steps, &Check::sources);
+inline constexpr auto
+    kFields<Check> = recordfields::all(&Check::id, &Check::component, &Check::title, &Check::outcomes,
+                                       &Check::otherwise, &Check::healthyCheck, &Check::state,
+                                       &Check::observes, &Check::before, &Check::stopsComponent,
+                                       &Check::steps, &Check::sources, &Check::recovery);
 
 template <>
 inline constexpr auto kFields<ObjectRef> = recordfields::all(&ObjectRef::kind, &ObjectRef::name,

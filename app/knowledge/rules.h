@@ -112,6 +112,7 @@ struct Check {
     bool stopsComponent = false; ///< of a preflight check: after the change, the component would be down
     QVector<FixStep> steps;
     QStringList sources;
+    QString recovery; ///< of a preflight check: the ID of one that does what the steps say; may be empty
 };
 
 struct WeightedCondition {

@@ -171,23 +171,42 @@ DatastoreOverview describeDatastore(const Component &component, const QVector<No
 QVector<CertificateExpiry> expiriesOf(const OverviewItem &group, const QVector<NodeFacts> &nodes,
                                       const QDateTime &collected, const KnowledgeBase &knowledge)
 {
-    constexpr double kSecondsPerDay = 86'400;
     QVector<CertificateExpiry> all;
     for (const NodeFacts &node : nodes) {
         const bool isDefault =
             knowledge.distribution(node.record().distribution).id == knowledge.distribution({}).id;
         for (const Fact *fact : node.facts(group)) {
             const QDateTime time = QDateTime::fromString(displayValue(fact->value), Qt::ISODate);
-            const auto daysLeft = qint64(std::floor(double(collected.secsTo(time)) / kSecondsPerDay));
-            const Health health = daysLeft < 0 && !group.optional ? Health::Failed
-                : daysLeft < kCertificateWarningDays              ? Health::Degraded
-                                                                  : Health::Healthy;
             if (time.isValid()) {
                 all.append({group.id, group.title, isDefault ? group.renewal : LocalizedText(), fact->subject,
-                            node.name(), time, daysLeft, health, group.optional, fact->source});
+                            node.name(), time, 0, Health::Unknown, group.optional, fact->source});
+                all.last().countFrom(collected);
             }
         }
     }
+    return all;
+}
+
+QVector<DatastoreSnapshot> backupsOn(const QVector<NodeFacts> &nodes)
+{
+    QVector<DatastoreSnapshot> all;
+    for (const NodeFacts &node : nodes) {
+        const auto textOf = [](const Fact *fact) { return displayValue(fact->value); };
+        const QStringList verified = mapped(node.facts(Field::SnapshotVerified), textOf);
+        for (const Fact *time : node.facts(Field::SnapshotTime)) {
+            DatastoreSnapshot found{node.record().node.id,
+                                    node.name(),
+                                    time->subject,
+                                    QDateTime::fromSecsSinceEpoch(textOf(time).toLongLong()).toUTC(),
+                                    {},
+                                    verified.contains(time->subject)};
+            for (const Fact *size : node.facts(Field::SnapshotSize)) {
+                found.bytes = size->subject == found.path ? textOf(size).toLongLong() : found.bytes;
+            }
+            all << found;
+        }
+    }
+    std::ranges::stable_sort(all, std::greater(), &DatastoreSnapshot::time);
     return all;
 }
 
@@ -273,6 +292,15 @@ ClusterSnapshot snapshotFrom(ClusterState &state, const QVector<NodeFacts> &node
 
 } // namespace
 
+void CertificateExpiry::countFrom(const QDateTime &now)
+{
+    constexpr double kSecondsPerDay = 86'400;
+    daysLeft = qint64(std::floor(double(now.secsTo(time)) / kSecondsPerDay));
+    health = daysLeft < 0 && !isOptional     ? Health::Failed
+        : daysLeft < kCertificateWarningDays ? Health::Degraded
+                                             : Health::Healthy;
+}
+
 ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
 {
     const QVector<NodeFacts> nodes = NodeFacts::ofAllNodes(source, diagnosis, knowledge);
@@ -302,6 +330,11 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
             overview.certificates.append(each);
         }
     }
+    overview.backups = backupsOn(nodes);
+    for (const NodeFacts &node : nodes) {
+        overview.backupDirectories += mapped(node.facts(Field::SnapshotDirectories), &Fact::subject);
+    }
+    overview.backupDirectories.removeDuplicates();
     overview.drift = driftBetween(state.nodes, knowledge);
     return overview;
 }

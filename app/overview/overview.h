@@ -53,6 +53,16 @@ struct DatastoreOverview {
     LocalizedText problem; ///< its confirmed cause, or else its first failure; may be empty
 };
 
+/// A saved copy of the datastore on a node.
+struct DatastoreSnapshot {
+    QString node; ///< ID
+    QString nodeName;
+    QString path;
+    QDateTime time; ///< when the file was written
+    std::optional<qint64> bytes;
+    bool isVerified = false; ///< its checksum was compared, which only some checks take the time for
+};
+
 inline constexpr int kCertificateWarningDays = 30;
 
 struct CertificateExpiry {
@@ -66,6 +76,9 @@ struct CertificateExpiry {
     Health health = Health::Unknown;
     bool isOptional = false; ///< the cluster usually works after it expires
     SourceRef source;
+
+    /// Sets `daysLeft` and `health` as of `now`.
+    void countFrom(const QDateTime &now);
 };
 
 struct ClusterOverview {
@@ -74,6 +87,8 @@ struct ClusterOverview {
     DatastoreOverview datastore;
     QVector<CertificateExpiry> certificates; ///< the first of each group to expire; the earliest first
     QVector<CertificateExpiry> allCertificates; ///< the earliest first
+    QVector<DatastoreSnapshot> backups; ///< the latest first
+    QStringList backupDirectories; ///< those that were searched; empty if no node was
     Drift drift;
     ClusterSnapshot snapshot;
 };

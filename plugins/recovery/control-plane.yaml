@@ -1,6 +1,7 @@
 recoveries:
   control-plane-node:
     order: 50
+    notNeeded: 'all checked nodes respond'
     title: 'Replace a control plane node'
     effect: 'Removes a dead node from etcd and Kubernetes, and joins a prepared machine in its place. The other nodes keep serving.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-join]
@@ -87,6 +88,7 @@ recoveries:
 
   address-change:
     order: 60
+    notNeeded: 'the addresses match the configuration'
     title: 'Recover from an IP address change'
     effect: 'Updates manifests, certificates, kubeconfigs, etcd and ConfigMaps. If etcd has lost its quorum, it is rebuilt. If you can, restore the old address instead.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address, kubeconfig-copies]
@@ -180,7 +182,8 @@ recoveries:
 
   certificates:
     order: 70
-    title: 'Renew expired certificates'
+    purpose: renewal
+    title: 'Renew certificates'
     effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The control plane restarts, one node at a time.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates, kubeconfig-copies]
     inspect:

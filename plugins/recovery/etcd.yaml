@@ -1,6 +1,7 @@
 recoveries:
   etcd-snapshot:
     order: 10
+    purpose: backup
     title: 'Take an etcd snapshot'
     effect: 'Saves a snapshot under /var/lib/gordian/fixes on the node and verifies it with a test restore, or by its checksum if etcdutl is missing. It contains every Secret. Nothing is interrupted.'
     scripts: [recovery-node, recovery-membership, recovery-etcd]
@@ -33,8 +34,44 @@ recoveries:
       command: http "$endpoint/version" >/dev/null
       stable: 1
 
+  etcd-snapshot-download:
+    order: 15
+    purpose: download
+    title: 'Download an etcd snapshot'
+    effect: 'Copies a snapshot from a node to this computer, if its checksum is valid. It contains every Secret. Nothing is interrupted.'
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot} {option.node}
+    options:
+      - saved-snapshot
+      - id: download
+        required: true
+        title: 'New file on this computer to copy the snapshot to'
+    roles:
+      - id: primary
+        nodes: snapshot
+        title: 'Has the snapshot'
+    checks:
+      - none: role=primary
+        refuse: 'No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path.'
+      - differs: snapshot
+        refuse: '{option.snapshot} differs between the nodes. Name the node whose file you mean.'
+      - some: snapshot,!intact
+        refuse: '{option.snapshot} fails its checksum: it is damaged, or was not made by etcdctl snapshot save.'
+      - some: option.download
+        warn: '{option.download} will contain every Secret of the cluster. It is not redacted.'
+    steps:
+      - nodes: role=primary
+        text: 'Offer {option.snapshot} on {node} for download.'
+        run: trusted {option.snapshot}; ln -sf {option.snapshot} "$KEEP/download"
+    verify:
+      says: 'The snapshot on the node is still intact'
+      command: is_intact {option.snapshot}
+      stable: 1
+
   etcd-quorum:
     order: 20
+    notNeeded: 'etcd has its quorum'
     title: 'Recover etcd quorum'
     effect: 'Rebuilds etcd from a surviving member. Use it only if the other members cannot be started again. Workloads keep running.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
@@ -93,20 +130,19 @@ recoveries:
 
   etcd-restore:
     order: 30
+    purpose: restore
     title: 'Restore etcd from a snapshot'
     effect: 'Returns all Kubernetes objects to their state in the snapshot. The current data is moved aside. The API is down meanwhile, and newer pods are then stopped.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
     inspect:
-      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot}; inspect_encryption; echo rebuild=yes
+      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot} {option.node}; inspect_encryption; echo rebuild=yes
       - inspect_vacated {all.members},{all.initial},{all.saved}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial},{primary.saved}
       - inspect_rebuild {all.members},"$(former_members {all.saved} {all.name})" {all.initial} {all.peer},{all.vacated} {option.fenced}
       # The cluster may have grown since the snapshot, and --initial-cluster of its first node never shows that.
       - label unrecorded test -z "$(urls_of {all.members})"
       - test -z {snapshot} || label other-cipher needs_other_cipher {option.snapshot} {all.ciphers}
     options:
-      - id: snapshot
-        required: true
-        title: 'Absolute path of the snapshot on one of the etcd nodes'
+      - saved-snapshot
       - rebuild
     roles:
       - id: primary
@@ -124,7 +160,7 @@ recoveries:
       - none: role=primary
         refuse: 'No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path.'
       - differs: snapshot
-        refuse: '{option.snapshot} differs between the nodes. Give the snapshot to restore a unique name.'
+        refuse: '{option.snapshot} differs between the nodes. Name the node whose file you mean.'
       - some: snapshot,!intact
         refuse: '{option.snapshot} fails its checksum: it is damaged, or was not made by etcdctl snapshot save.'
       - some: snapshot,!kubernetes
@@ -152,6 +188,7 @@ recoveries:
 
   etcd-member:
     order: 40
+    notNeeded: 'no member is failing'
     title: 'Replace an etcd member'
     effect: 'Removes a member with lost, damaged or outdated data, and adds it again on the same node. The other members keep serving.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]

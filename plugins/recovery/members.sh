@@ -5,6 +5,7 @@ run=${KEEP%/*} run=${run##*/}
 inspect_source() { [ -n "$1" ] && ! is_named "$1" || echo eligible=yes; }
 
 inspect_snapshot() {
+    [ -z "$2" ] || is_named "$2" || return 0
     [ "${1#/}" != "$1" ] && [ -f "$1" ] || return 0
     trusted "$1"
     printf '%s\n' "snapshot=$(sha256sum <"$1" | cut -c 1-16)" "modified=$(date -u -r "$1" +%Y-%m-%dT%H:%M:%SZ)"

@@ -58,6 +58,14 @@ recoveryParts:
         text: 'Take and verify an etcd snapshot on {node}.'
         run: take_snapshot
 
+  saved-snapshot:
+    options:
+      - id: snapshot
+        required: true
+        title: 'Absolute path of the snapshot on one of the etcd nodes'
+      - id: node
+        title: 'Hostname of that node, if several have a file with this path'
+
   majority:
     roles:
       - id: primary

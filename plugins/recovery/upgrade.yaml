@@ -24,6 +24,7 @@ recoveryParts:
 recoveries:
   upgrade-finish:
     order: 80
+    notNeeded: 'no upgrade was interrupted'
     title: 'Finish an interrupted upgrade'
     effect: 'Runs kubeadm upgrade on one control plane node at a time, up to the newest version in their manifests.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]
@@ -72,6 +73,7 @@ recoveries:
 
   upgrade-rollback:
     order: 90
+    notNeeded: 'no upgrade was interrupted'
     title: 'Roll back an interrupted upgrade'
     effect: 'Restores the control plane manifests that kubeadm saved. etcd keeps its version and its data.'
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]

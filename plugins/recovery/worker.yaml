@@ -5,6 +5,7 @@ commands:
 recoveries:
   worker-node:
     order: 55
+    purpose: routine
     title: 'Join a worker node'
     effect: 'Joins a prepared machine with a new token, which is revoked afterward. The other nodes keep serving.'
     scripts: [recovery-node, recovery-etcd, recovery-members, recovery-join, recovery-worker]

@@ -32,9 +32,21 @@ struct RecoveryStep {
     bool isPastRollback = false; ///< it follows the point of no return
 };
 
+/// When a recovery is of use. In the order of the names in packrecoveries.cpp.
+enum class RecoveryPurpose {
+    Failure, ///< only while something fails
+    Renewal, ///< also before certificates expire
+    Backup,
+    Download, ///< of the snapshot in kSnapshotOption
+    Restore, ///< the same
+    Routine,
+};
+
 struct RecoveryRule {
     QString id;
     int order = 0;
+    RecoveryPurpose purpose = RecoveryPurpose::Failure;
+    LocalizedText notNeeded; ///< for a failure: why a healthy cluster has no use for it
     LocalizedText title;
     LocalizedText effect;
     LocalizedText pointOfNoReturn; ///< why a rollback is impossible from there on; empty: there is none
@@ -61,6 +73,9 @@ inline Fix summaryOf(const RecoveryRule &rule)
 /// The option that names a workstation file for the primary's $KEEP/download.
 inline constexpr QLatin1String kDownloadOption("download");
 
+/// The option that names a snapshot file on a node.
+inline constexpr QLatin1String kSnapshotOption("snapshot");
+
 /// A label with hosts that the node cannot reach, after its own. The workstation tries them too, and lists
 /// those that answer in kAnsweredLabel.
 inline constexpr QLatin1String kDialLabel("dial");
@@ -82,8 +97,9 @@ inline constexpr auto
 
 template <>
 inline constexpr auto kFields<RecoveryRule> = recordfields::all(
-    &RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
-    &RecoveryRule::pointOfNoReturn, &RecoveryRule::script, &RecoveryRule::inspections, &RecoveryRule::options,
-    &RecoveryRule::roles, &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
+    &RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::purpose, &RecoveryRule::notNeeded,
+    &RecoveryRule::title, &RecoveryRule::effect, &RecoveryRule::pointOfNoReturn, &RecoveryRule::script,
+    &RecoveryRule::inspections, &RecoveryRule::options, &RecoveryRule::roles, &RecoveryRule::checks,
+    &RecoveryRule::steps, &RecoveryRule::verification);
 
 } // namespace gordian

@@ -48,6 +48,7 @@ PreflightEntry preflightEntryOf(const PreflightItem &item, const CaseFormatter &
         entry.steps.append({words.in(step.text), step.command, words.in(step.risk)});
     }
     entry.sources = item.sources;
+    entry.recovery = check ? check->recovery : QString();
     return entry;
 }
 

@@ -19,6 +19,7 @@ struct PreflightEntry {
     QVector<Quote> quotes;
     QVector<ReportedStep> steps;
     QStringList sources;
+    QString recovery; ///< the ID of one that resolves it; may be empty
 };
 
 struct PreflightSummary {

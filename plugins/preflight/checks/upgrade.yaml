@@ -394,6 +394,7 @@ checks:
         degraded: 'No valid snapshot from the last 24 hours was found in the usual directories'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Take and download a snapshot with gordianctl recover etcd-snapshot --set download=FILE, or run this on the node.'
+      - text: 'Take and download a snapshot with the guided recovery etcd-snapshot, or run this on the node.'
         command: 'etcdctl --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} snapshot save /var/backups/etcd.db'
+    recovery: etcd-snapshot
     sources: ['https://etcd.io/docs/v3.6/op-guide/recovery/']

@@ -118,8 +118,6 @@ texts:
     ru: "У RKE2 своя процедура. Остановите {unit.kubelet} на всех серверах. На сервере со снимком выполните:\ncp -a {path.etcd-data} /root/etcd.backup\nrke2 server --cluster-reset --cluster-reset-restore-path={option.snapshot}\nsystemctl start {unit.kubelet}\nЗатем на каждом из остальных серверов:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
   - en: "No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path."
     ru: "Ни на одном узле etcd нет {option.snapshot}. Скопируйте снимок на один из них и укажите абсолютный путь."
-  - en: "{option.snapshot} differs between the nodes. Give the snapshot to restore a unique name."
-    ru: "Файл {option.snapshot} различается на узлах. Дайте нужному снимку уникальное имя."
   - en: "{option.snapshot} fails its checksum: it is damaged, or was not made by etcdctl snapshot save."
     ru: "Контрольная сумма {option.snapshot} не совпадает: файл повреждён или создан не командой etcdctl snapshot save."
   - en: "{option.snapshot} contains no Kubernetes data."
@@ -224,8 +222,8 @@ texts:
     ru: "Перезапустить kubelet и контроллеры на {node}, если файлы изменились."
   - en: "Update the ConfigMaps kubeadm-config, kube-proxy and cluster-info."
     ru: "Обновить ConfigMap kubeadm-config, kube-proxy и cluster-info."
-  - en: "Renew expired certificates"
-    ru: "Обновить истёкшие сертификаты"
+  - en: "Renew certificates"
+    ru: "Обновить сертификаты"
   - en: "Signs the CA and kubelet certificates"
     ru: "Подписывает сертификаты CA и kubelet"
   - en: "Gets new certificates"
@@ -418,3 +416,27 @@ texts:
     ru: 'Сохранить и удалить объекты Node {absent-names}, чтобы их поды запустились на других узлах.'
   - en: 'The Nodes {absent-names} are deleted, and writes that only they hold will be lost. Their machines must stay powered off: their pods start elsewhere, and they would register again without their taints. Replace them with control-plane-node.'
     ru: 'Объекты Node {absent-names} будут удалены, а записи, которые есть только на этих узлах, будут потеряны. Эти машины должны оставаться выключенными: их поды запустятся на других узлах, а сами они зарегистрировались бы заново без taint. Замените их с помощью control-plane-node.'
+  - en: 'etcd has its quorum'
+    ru: 'у etcd есть кворум'
+  - en: 'no member is failing'
+    ru: 'все участники исправны'
+  - en: 'all checked nodes respond'
+    ru: 'все проверенные узлы отвечают'
+  - en: 'the addresses match the configuration'
+    ru: 'адреса совпадают с конфигурацией'
+  - en: 'no upgrade was interrupted'
+    ru: 'прерванных обновлений нет'
+  - en: 'Download an etcd snapshot'
+    ru: 'Скачать снимок etcd'
+  - en: 'Copies a snapshot from a node to this computer, if its checksum is valid. It contains every Secret. Nothing is interrupted.'
+    ru: 'Копирует снимок с узла на этот компьютер, если его контрольная сумма верна. Он содержит все объекты Secret. Работа не прерывается.'
+  - en: 'Hostname of that node, if several have a file with this path'
+    ru: 'Имя этого узла, если файл с таким путём есть на нескольких'
+  - en: 'Has the snapshot'
+    ru: 'Хранит снимок'
+  - en: '{option.snapshot} differs between the nodes. Name the node whose file you mean.'
+    ru: 'Файл {option.snapshot} различается на разных узлах. Укажите узел, файл с которого вам нужен.'
+  - en: 'Offer {option.snapshot} on {node} for download.'
+    ru: 'Подготовить {option.snapshot} на {node} к скачиванию.'
+  - en: 'The snapshot on the node is still intact'
+    ru: 'Снимок на узле не повреждён'

@@ -43,7 +43,7 @@ steps:
     risk: etcd and kube-apiserver start
   - text: Verify that etcd and the API respond.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw '/readyz?verbose' | grep etcd
-  - text: For a guided recovery instead, run gordianctl recover etcd-member or etcd-restore on your workstation.
+  - text: Instead of these steps, you can use the guided recovery etcd-member or etcd-restore.
 recovery:
   - {if: etcd.quorum is true on another node, use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
   # Another member may have intact data, which is newer than any snapshot.
@@ -60,15 +60,15 @@ recovery:
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
 
 facts:
-  etcd.snapshot: {type: text, from: [etcd.snapshots], pattern: '^snapshot \S+ \S+ (?P<value>/\S+)$'}
-  etcd.snapshot-date: {type: text, from: [etcd.snapshots], pattern: '^snapshot (?P<value>\S+ \S+) (?P<subject>/\S+)$'}
+  etcd.snapshot: {type: text, from: [etcd.snapshots], pattern: '^snapshot \S+ \S+ (?P<value>/\S+)'}
+  etcd.snapshot-date: {type: text, from: [etcd.snapshots], pattern: '^snapshot (?P<value>\S+ \S+) (?P<subject>/\S+)'}
 
 probes:
   etcd.snapshots:
     component: etcd
     writer: root
     wave: 2
-    when: etcd.data is present and not etcd.health-value is "true"
+    when: etcd.data is present
     title: etcd snapshots on the node
     run: !file snapshots.sh
     ask: find /root /var/backups -maxdepth 3 -type f -name '*.db' -ls
