@@ -7,8 +7,8 @@
 #include "core/completeness.h"
 #include "core/json.h"
 #include "core/overallhealth.h"
+#include "report/opinion/modelanswer.h"
 #include "report/summary/anonymizationnote.h"
-#include "report/summary/modelanswer.h"
 #include "report/visibletext.h"
 
 #include <QDir>
@@ -57,8 +57,15 @@ private:
     }
     void replace(Incident &incident)
     {
-        replaceAll(incident.impact, incident.explanation, incident.evidence, incident.chain);
+        replaceAll(incident.title, incident.sentence, incident.impact, incident.explanation,
+                   incident.evidence, incident.chain, incident.changes, incident.graph.vertices,
+                   incident.graph.edges, incident.graph.chain);
     }
+    void replace(GraphVertex &vertex)
+    {
+        replaceAll(vertex.id, vertex.node, vertex.name, vertex.blockedBy, vertex.version, vertex.status);
+    }
+    void replace(GraphEdge &edge) { replaceAll(edge.from, edge.to, edge.why); }
     void replace(RunEntry &entry) { replaceAll(entry.node, entry.what, entry.outcome); }
     void replace(LocalizedText &text);
     void replace(Endpoint &endpoint);
@@ -185,7 +192,7 @@ void CaseAnonymizer::learnTexts()
 void CaseAnonymizer::rewrite(Case &whole, Rewrite how)
 {
     m_rewrite = std::move(how);
-    replaceAll(whole.title, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns);
+    replaceAll(whole.title, whole.notes, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns);
     ClusterSnapshot &baseline = whole.baseline.snapshot;
     replaceAll(baseline.nodes, baseline.objects, baseline.failures, baseline.failingWorkloads);
     m_rewrite = nullptr;

@@ -5,7 +5,7 @@
 // Parses the untrusted body of an OpenAI-compatible chat completion, streamed or not:
 // https://platform.openai.com/docs/api-reference/chat-streaming. Pure; any thread.
 
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 
 namespace gordian {
 

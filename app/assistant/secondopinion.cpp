@@ -4,11 +4,11 @@
 #include "assistant/secondopinion.h"
 
 #include "anonymize/textaliases.h"
-#include "report/summary/quotations.h"
 #include "core/json.h"
 #include "core/lists.h"
 #include "guard/secretfilter.h"
 #include "report/formats/brief.h"
+#include "report/opinion/quotations.h"
 
 namespace gordian {
 

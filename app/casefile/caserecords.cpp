@@ -143,6 +143,9 @@ Json headerToJson(const Case &head)
     if (head.unfinished) {
         json["unfinished"] = true;
     }
+    if (!head.notes.isEmpty()) {
+        json["notes"] = head.notes;
+    }
     if (head.baseline != Baseline()) {
         // A case that cannot be read again would be worse than one without its baseline.
         constexpr qsizetype kMaxBytes = 16 * 1024 * 1024;
@@ -159,6 +162,7 @@ void headerFromJson(const Json &json, Case &head)
     head.createdAt = timePoint(json, "createdAt");
     head.gordianVersion = textAt(json, "gordianVersion");
     head.unfinished = isTrueAt(json, "unfinished");
+    head.notes = withoutSecrets(textAt(json, "notes"));
     head.baseline = baselineFromJson(valueAt(json, "baseline"));
 }
 

@@ -410,6 +410,13 @@ Result<void> CaseStore::setTitle(const QString &title)
     });
 }
 
+Result<void> CaseStore::setNotes(const QString &notes)
+{
+    return d->write([&](CaseDatabase &database) {
+        return updateCaseHeader(database, [&](Case &head) { head.notes = notes; });
+    });
+}
+
 Result<void> CaseStore::setBaseline(const Baseline &baseline)
 {
     return d->write([&](CaseDatabase &database) {

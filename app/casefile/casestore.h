@@ -41,6 +41,7 @@ public:
     Result<void> addRun(const RunEntry &entry);
     Result<void> putFixRun(const FixRunRecord &record);
     Result<void> setTitle(const QString &title);
+    Result<void> setNotes(const QString &notes);
     Result<void> setBaseline(const Baseline &baseline);
     Result<void> setUnfinished(bool unfinished);
     /// Merges all stored data into the main file so that it can be copied alone; until then newer records are

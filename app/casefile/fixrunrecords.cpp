@@ -26,6 +26,20 @@ static_assert(std::size(kJournalEvents) == static_cast<size_t>(JournalEvent::Con
 static_assert(std::size(kFixRunStates) == static_cast<size_t>(FixRunState::Left) + 1);
 static_assert(std::size(kActionStates) == static_cast<size_t>(ActionState::NotRestored) + 1);
 
+/// The numbers index tables, and the layout takes time that grows faster than the graph.
+bool isDrawable(const IncidentGraph &graph)
+{
+    constexpr qsizetype kMaxVertices = 2'000;
+    const auto isUpTo = [](auto value, auto last) { return int(value) >= 0 && value <= last; };
+    const auto isValidVertex = [&](const GraphVertex &each) {
+        return isUpTo(each.health, Health::Unknown) && isUpTo(each.reason, UnknownReason::CommandFailed);
+    };
+    return graph.vertices.size() <= kMaxVertices && graph.edges.size() <= 10 * kMaxVertices
+        && graph.chain.size() <= graph.vertices.size() && std::ranges::all_of(graph.vertices, isValidVertex)
+        && std::ranges::all_of(graph.edges,
+                               [&](const GraphEdge &each) { return isUpTo(each.kind, EdgeKind::Reports); });
+}
+
 } // namespace
 
 template <>
@@ -59,13 +73,37 @@ inline constexpr auto
                                                   fieldOf("lines", &IncidentEvidence::lines));
 
 template <>
-inline constexpr auto kFields<Incident> = recordfields::all(fieldOf("impact", &Incident::impact),
-                                                            fieldOf("isConfirmed", &Incident::isConfirmed),
-                                                            fieldOf("explanation", &Incident::explanation),
-                                                            fieldOf("evidence", &Incident::evidence),
-                                                            fieldOf("chain", &Incident::chain),
-                                                            fieldOf("firstErrorAt", &Incident::firstErrorAt),
-                                                            fieldOf("diagnosedAt", &Incident::diagnosedAt));
+inline constexpr auto kFields<GraphVertex> = recordfields::all(
+    fieldOf("id", &GraphVertex::id), fieldOf("node", &GraphVertex::node),
+    fieldOf("component", &GraphVertex::component), fieldOf("name", &GraphVertex::name),
+    fieldOf("health", &GraphVertex::health), fieldOf<FieldForm::IfSet>("reason", &GraphVertex::reason),
+    fieldOf<FieldForm::IfSet>("blockedBy", &GraphVertex::blockedBy),
+    fieldOf<FieldForm::IfSet>("causes", &GraphVertex::causes),
+    fieldOf<FieldForm::IfSet>("version", &GraphVertex::version),
+    fieldOf<FieldForm::IfSet>("status", &GraphVertex::status), fieldOf("icon", &GraphVertex::icon),
+    fieldOf("lane", &GraphVertex::lane), fieldOf("row", &GraphVertex::row),
+    fieldOf<FieldForm::IfSet>("isDown", &GraphVertex::isDown));
+
+template <>
+inline constexpr auto
+    kFields<GraphEdge> = recordfields::all(fieldOf("from", &GraphEdge::from), fieldOf("to", &GraphEdge::to),
+                                           fieldOf("kind", &GraphEdge::kind),
+                                           fieldOf<FieldForm::IfSet>("why", &GraphEdge::why),
+                                           fieldOf<FieldForm::IfSet>("isPrimary", &GraphEdge::isPrimary));
+
+template <>
+inline constexpr auto kFields<IncidentGraph> = recordfields::all(
+    fieldOf("vertices", &IncidentGraph::vertices), fieldOf("edges", &IncidentGraph::edges),
+    fieldOf("chain", &IncidentGraph::chain), fieldOf("omittedNodes", &IncidentGraph::omittedNodes));
+
+template <>
+inline constexpr auto kFields<Incident> = recordfields::all(
+    fieldOf("cause", &Incident::cause), fieldOf("title", &Incident::title),
+    fieldOf("sentence", &Incident::sentence), fieldOf("impact", &Incident::impact),
+    fieldOf("isConfirmed", &Incident::isConfirmed), fieldOf("explanation", &Incident::explanation),
+    fieldOf("evidence", &Incident::evidence), fieldOf("chain", &Incident::chain),
+    fieldOf("firstErrorAt", &Incident::firstErrorAt), fieldOf("diagnosedAt", &Incident::diagnosedAt),
+    fieldOf("graph", &Incident::graph), fieldOf("changes", &Incident::changes));
 
 template <>
 inline constexpr auto kFields<FixRunRecord> = recordfields::all(
@@ -91,6 +129,14 @@ Result<FixRunRecord> fixRunFromJson(const Json &json)
     FixRunRecord result = JsonOf<FixRunRecord>::read(json);
     if (result.id.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("fix run without an id"));
+    }
+    if (!isDrawable(result.incident.graph)) {
+        result.incident.graph = {};
+    }
+    for (LocalizedText &change : result.incident.changes) {
+        for (QString &text : change.byLanguage) {
+            text = withoutSecrets(text);
+        }
     }
     for (IncidentEvidence &evidence : result.incident.evidence) { // as for artifacts: the writer is unknown
         if (!evidence.lines.isEmpty()) {

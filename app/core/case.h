@@ -71,6 +71,7 @@ struct Case {
     QVector<RunEntry> runs;
     QVector<FixRunRecord> fixRuns; ///< oldest first
     Baseline baseline = {};
+    QString notes = {}; ///< the operator's own, for the report
 
     const NodeRecord *node(const QString &id) const;
     NodeRecord *node(const QString &id);

@@ -151,6 +151,7 @@ struct GraphVertex {
     QString lane = {}; ///< its column in the graph
     int row = 0; ///< order within the lane
     bool isDown = false; ///< stopped or crashing itself, even if a dependency is the reason
+    friend bool operator==(const GraphVertex &, const GraphVertex &) = default;
 };
 
 enum class EdgeKind {
@@ -178,6 +179,7 @@ struct GraphEdge {
     EdgeKind kind = EdgeKind::Needs;
     LocalizedText why;
     bool isPrimary = false; ///< part of the path that every drawing shows, even if other edges imply it
+    friend bool operator==(const GraphEdge &, const GraphEdge &) = default;
 };
 
 enum class CycleKind {

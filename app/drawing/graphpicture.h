@@ -13,6 +13,7 @@
 namespace gordian {
 
 class ReportContext;
+struct Incident;
 
 enum class GraphDensity {
     Regular,
@@ -63,7 +64,7 @@ QSizeF minimumGraphSize(const GraphPlan &plan, GraphDensity density);
 GraphPicture layOutGraph(const GraphPlan &plan, const QSizeF &room, GraphDensity density,
                          const TextWidth &widthOf = estimatedWidth);
 
-/// The cluster view for a report.
-GraphPicture graphPicture(const ReportContext &context);
+/// The cluster view for a report: that of `incident` if there is one, else the current one.
+GraphPicture graphPicture(const ReportContext &context, const Incident *incident = nullptr);
 
 } // namespace gordian

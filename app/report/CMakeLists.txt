@@ -12,8 +12,8 @@ gordian_add_module(report
             summary/annotatedtext.cpp summary/anonymizationnote.cpp summary/caseformatter.cpp changes/changesummary.cpp
             summary/clustercheck.cpp changes/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/faulttext.cpp summary/fixruntranscript.cpp
             summary/graphsummary.cpp summary/headline.cpp summary/impactsummary.cpp summary/incident.cpp
-            summary/leadingsymptom.cpp summary/manualsteps.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
-            summary/postmortem.cpp summary/quotations.cpp summary/relatedrunbooks.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp
+            summary/leadingsymptom.cpp summary/manualsteps.cpp opinion/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
+            summary/postmortem.cpp opinion/quotations.cpp summary/relatedrunbooks.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp
             changes/logdigest.cpp changes/workbench.cpp
             summary/verticesdown.cpp summary/workloadsummary.cpp
     LINK gordian_core gordian_knowledge gordian_drawing gordian_casefile gordian_network gordian_overview

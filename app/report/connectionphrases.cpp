@@ -228,9 +228,10 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
     if (QList{ConnectLayer::Banner, ConnectLayer::LinkLost, ConnectLayer::NoResponse}.contains(
             failure.layer)) {
         explanation.advice += u' '
-            + say(QT_TRANSLATE_NOOP("report",
-                                    "To wait longer for a slow node, use gordianctl --connect-timeout 60, or "
-                                    "ConnectTimeout 60 in the SSH config."));
+            + say(QT_TRANSLATE_NOOP(
+                "report",
+                "To wait longer for a slow node, set ConnectTimeout=60 in the ssh command or the "
+                "SSH config (--connect-timeout 60 in gordianctl)."));
     }
     return explanation;
 }

@@ -237,6 +237,11 @@ void CaseWriter::setTitle(const QString &title)
     enqueue([title](CaseStore &store) { return store.setTitle(title); });
 }
 
+void CaseWriter::setNotes(const QString &notes)
+{
+    enqueue([notes](CaseStore &store) { return store.setNotes(notes); });
+}
+
 void CaseWriter::setBaseline(const Baseline &baseline)
 {
     enqueue([baseline](CaseStore &store) { return store.setBaseline(baseline); });

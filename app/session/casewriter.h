@@ -47,6 +47,7 @@ public:
     void removeNode(const QString &node);
     void removeArtifact(const QString &node, const QString &probe);
     void setTitle(const QString &title);
+    void setNotes(const QString &notes);
     void setBaseline(const Baseline &baseline);
     /// While set, readers of the file are told that it is incomplete.
     void setUnfinished(bool unfinished);

@@ -6,8 +6,9 @@
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
 #include "core/freshness.h"
+#include "guard/secretfilter.h"
 #include "network/networksteps.h"
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 #include "session/casewriter.h"
 #include "session/collectionplan.h"
 #include "session/diagnosisrunner.h"
@@ -66,6 +67,8 @@ struct Investigation::Private {
     QSet<QString> unverified; ///< nodes whose evidence was read from a file or collected at another address
     QSet<QString> unverifiedInDiagnosis; ///< the same for `diagnosis`, which lags behind the case
     bool isBaselineFromFile = false;
+
+    bool retire(Collector *collector); ///< true if it was the last one
 };
 
 namespace {
@@ -335,6 +338,12 @@ void Investigation::setBaseline(const Baseline &baseline)
     }
 }
 
+void Investigation::setNotes(const QString &notes)
+{
+    d->investigated.notes = withoutSecrets(notes.trimmed());
+    d->writer.setNotes(d->investigated.notes);
+}
+
 void Investigation::setChangeMarks(const ChangeMarks &marks)
 {
     d->investigated.baseline.marks = marks;
@@ -516,7 +525,12 @@ void Investigation::follow(Collector &collector)
     });
     // Queued: the collector is still on the stack when it emits this.
     connect(
-        &collector, &Collector::finished, this, [this, gone = &collector] { retire(gone); },
+        &collector, &Collector::finished, this,
+        [this, gone = &collector] {
+            if (d->retire(gone)) {
+                emit collectingChanged(false);
+            }
+        },
         Qt::QueuedConnection);
 }
 
@@ -534,19 +548,18 @@ void Investigation::Private::dropLeftovers(const QString &node)
     });
 }
 
-void Investigation::retire(Collector *collector)
+bool Investigation::Private::retire(Collector *collector)
 {
-    std::erase_if(d->collectors, [&](const auto &owned) { return owned.get() == collector; });
-    d->runner.request(d->investigated);
-    if (d->collectors.empty()) {
+    std::erase_if(collectors, [&](const auto &owned) { return owned.get() == collector; });
+    runner.request(investigated);
+    if (collectors.empty()) {
         // If another process left the case unfinished, other nodes may still be partly collected.
-        const auto &nodes = d->investigated.nodes;
-        d->setUnfinished(std::any_of(nodes.cbegin(), nodes.cend(), [](const NodeRecord &record) {
+        setUnfinished(std::ranges::any_of(std::as_const(investigated.nodes), [](const NodeRecord &record) {
             return record.state != ConnectState::Idle && record.state != ConnectState::Closed
                 && record.state != ConnectState::Failed;
         }));
-        emit collectingChanged(false);
     }
+    return collectors.empty();
 }
 
 void Investigation::Private::recordNode(Investigation &owner, const NodeRecord &record)

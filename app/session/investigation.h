@@ -62,6 +62,8 @@ public:
     /// opened case is dropped when a node is collected, unless it was set here.
     void setBaseline(const Baseline &baseline);
     void setChangeMarks(const ChangeMarks &marks); ///< emits changesMarked()
+    /// The operator's notes for the report. They are kept without the secrets that the filter recognizes.
+    void setNotes(const QString &notes);
 
     /// Adds the new nodes, assigns IDs and returns them.
     QStringList addNodes(const QVector<Node> &nodes);
@@ -110,7 +112,6 @@ private:
     void collectNodes(const QVector<Node> &nodes, const CollectOptions &options, ChangeBaseline since);
     void replaceCase(Case replacement, const QString &resumePath = {});
     void follow(Collector &collector);
-    void retire(Collector *collector);
     void handleDiagnosis(const Diagnosis &diagnosis);
 
     struct Private;

@@ -8,7 +8,7 @@
 #include "findings/diagnosiscontext.h"
 #include "findings/paintedbutton.h"
 #include "report/formats/brief.h"
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"

@@ -22,6 +22,7 @@
 #include <QDir>
 #include <QEvent>
 #include <QGuiApplication>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QStandardPaths>
@@ -68,6 +69,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_appendix(new QCheckBox(this)),
       m_anonymize(new QCheckBox(this)),
       m_compare(new QCheckBox(this)),
+      m_notes(new QPlainTextEdit(this)),
       m_html(new QPushButton(this)),
       m_copy(new QPushButton(this)),
       m_pdf(new QPushButton(this)),
@@ -78,6 +80,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
 {
     setObjectName(QStringLiteral("reportPage"));
     buildUi();
+    showNotes();
     connectSignals();
     retranslate();
 }
@@ -96,8 +99,16 @@ void ReportPage::buildUi()
     auto *work = new QWidget(m_stack);
     auto *row = rowLayout(work, kSpaceSm);
     m_previewPanel->body()->addWidget(m_browser);
-    row->addWidget(m_previewPanel, 1);
+    constexpr int kNotesHeight = 64;
+    m_notes->setObjectName(QStringLiteral("reportNotes"));
+    m_notes->setTabChangesFocus(true);
+    m_notes->setFixedHeight(kNotesHeight);
+    auto *document = columnLayout(kSpaceSm);
+    document->addWidget(m_previewPanel, 1);
+    document->addWidget(m_notes);
+    row->addLayout(document, 1);
     row->addWidget(buildSidebar());
+    orderTabsByLayout(*work);
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
     auto *outer = new QVBoxLayout(this);
@@ -182,7 +193,24 @@ void ReportPage::connectSignals()
         m_browser->setPieces({});
     });
     connect(&m_investigation, &Investigation::caseReplaced, m_status, &ExportStatus::clearStatus);
+    connect(&m_investigation, &Investigation::caseReplaced, this, &ReportPage::showNotes);
+    connect(m_notes, &QPlainTextEdit::textChanged, this, &ReportPage::storeNotes);
     connect(&m_preview, &QFutureWatcherBase::finished, this, &ReportPage::onPreviewReady);
+}
+
+void ReportPage::showNotes()
+{
+    const QSignalBlocker unchanged(m_notes);
+    m_notes->setPlainText(m_investigation.currentCase().notes);
+}
+
+void ReportPage::storeNotes()
+{
+    m_investigation.setNotes(m_notes->toPlainText());
+    if (m_previewed) { // an export may come before the next preview
+        m_previewed->investigated.notes = m_investigation.currentCase().notes;
+    }
+    refreshSoon();
 }
 
 void ReportPage::chooseEarlierCase(bool compares)
@@ -315,6 +343,8 @@ void ReportPage::copyAsMarkdown()
 
 void ReportPage::retranslate()
 {
+    m_notes->setAccessibleName(tr("Notes"));
+    m_notes->setPlaceholderText(tr("Your notes: who was affected, and what happens next"));
     m_empty->setTexts(
         tr("No report yet"),
         tr("The report is generated as data is collected. It contains the diagnosis, the evidence, and the "

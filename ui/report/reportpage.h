@@ -14,6 +14,7 @@
 
 class QCheckBox;
 class QComboBox;
+class QPlainTextEdit;
 class QPushButton;
 class QStackedWidget;
 
@@ -65,6 +66,8 @@ private:
     void retranslateButtons();
     void refresh();
     void onPreviewReady();
+    void showNotes();
+    void storeNotes();
     void chooseEarlierCase(bool compares);
     ReportRequest order() const;
     QString suggestedName(Form form) const;
@@ -92,6 +95,7 @@ private:
     QCheckBox *m_anonymize;
     QCheckBox *m_compare;
     QString m_earlierCase;
+    QPlainTextEdit *m_notes;
     QPushButton *m_html;
     QPushButton *m_copy;
     QPushButton *m_pdf;

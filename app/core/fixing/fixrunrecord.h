@@ -5,6 +5,7 @@
 // The record of one fix, as stored in a case and shown in reports: who did what and when, hashes before and
 // after, the prediction and the outcome. Plain values, any thread; text from a node is untrusted.
 
+#include "core/diagnosis.h"
 #include "core/fixing/fixrun.h"
 #include "core/text/localizedtext.h"
 
@@ -58,8 +59,20 @@ struct IncidentEvidence {
     friend bool operator==(const IncidentEvidence &, const IncidentEvidence &) = default;
 };
 
-/// The diagnosis that a fix was planned from. The next collection replaces the data behind it.
+/// The dependency graph at the time of a failure.
+struct IncidentGraph {
+    QVector<GraphVertex> vertices; ///< those of the cause list it in `causes`, and no other cause
+    QVector<GraphEdge> edges;
+    QStringList chain; ///< IDs of vertices, from the cause to the symptom
+    int omittedNodes = 0; ///< the least affected ones of a large cluster
+    friend bool operator==(const IncidentGraph &, const IncidentGraph &) = default;
+};
+
+/// The diagnosis that a fix or a recovery was planned from. The next collection replaces the data behind it.
 struct Incident {
+    QString cause; ///< ID
+    LocalizedText title;
+    LocalizedText sentence;
     LocalizedText impact;
     bool isConfirmed = false;
     LocalizedText explanation;
@@ -67,6 +80,8 @@ struct Incident {
     QVector<LocalizedText> chain; ///< symptom first
     QDateTime firstErrorAt; ///< UTC; invalid if unknown
     QDateTime diagnosedAt; ///< UTC; invalid if the case has no such diagnosis, as for a restart
+    IncidentGraph graph;
+    QVector<LocalizedText> changes; ///< those behind the cause, each with both values
     friend bool operator==(const Incident &, const Incident &) = default;
 };
 

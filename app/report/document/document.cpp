@@ -7,7 +7,7 @@
 #include "report/changes/comparison.h"
 #include "report/document/documentparts.h"
 #include "report/document/preflightreport.h"
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 #include "report/summary/postmortem.h"
 #include "report/visibletext.h"
 
@@ -115,6 +115,15 @@ void insertAfterLead(ReportDocument &document, const DocumentPart &part)
     document.page = withoutEmpty(document.page);
 }
 
+DocumentPart notesPart(const ReportContext &context)
+{
+    DocumentPart part{QStringLiteral("notes"), context.say(QT_TRANSLATE_NOOP("report", "Operator's notes"))};
+    for (const QString &line : context.investigated().notes.split(u'\n', Qt::SkipEmptyParts)) {
+        part.blocks << TextBlock{line};
+    }
+    return part;
+}
+
 /// Moves the latest diagnosis to the second page. A ticket has room only for its summary.
 void startWithPostmortem(ReportDocument &document, const Postmortem &postmortem, const ReportContext &context,
                          DetailLevel extent)
@@ -177,6 +186,7 @@ ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
             document,
             comparisonPart(differenceOf(*earlier, context.input, context.phrases), context.phrases));
     }
+    insertAfterLead(document, notesPart(context));
     document.lead.blocks.removeIf([](const Block &block) { return std::visit(IsEmptyBlock(), block); });
     if (extent == DetailLevel::WithAppendix) {
         document.appendixTitle = context.say(QT_TRANSLATE_NOOP("report", "Appendix"));

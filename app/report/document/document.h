@@ -81,7 +81,10 @@ struct ChainBlock {
 };
 
 /// Diagrams of the diagnosis; text-only formats omit them.
-struct GraphBlock { };
+struct GraphBlock {
+    QString title;
+    std::optional<Incident> incident = {}; ///< draws the graph of this one instead
+};
 struct TimelineBlock { };
 
 using Block =

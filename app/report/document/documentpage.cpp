@@ -145,10 +145,8 @@ void PageComposer::addGraph()
     const auto known = std::ranges::count_if(
         m_context.diagnosis().vertices, [](const GraphVertex &v) { return v.health != Health::Unknown; });
     if (known >= kMinGraphVertices && !isTicket() && m_detailLevel != DetailLevel::Terminal) {
-        m_parts.append({QStringLiteral("graph"),
-                        say(QT_TRANSLATE_NOOP("report", "Dependencies")),
-                        {GraphBlock()},
-                        DocumentPart::Kind::Graph});
+        const QString title = say(QT_TRANSLATE_NOOP("report", "Dependencies"));
+        m_parts.append({QStringLiteral("graph"), title, {GraphBlock{title}}, DocumentPart::Kind::Graph});
     }
 }
 

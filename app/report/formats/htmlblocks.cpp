@@ -32,7 +32,7 @@ public:
 
     Html operator()(const HeadingBlock &block) const { return element("h3", {}, Html::text(block.text)); }
     Html operator()(const CommandBlock &block) const { return commandBox(block.text); }
-    Html operator()(const GraphBlock &) const { return graphSection(m_context); }
+    Html operator()(const GraphBlock &block) const { return graphSection(m_context, block); }
     Html operator()(const TimelineBlock &) const { return timelineDrawing(m_context); }
 
     Html operator()(const TextBlock &block) const

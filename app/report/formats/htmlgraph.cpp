@@ -6,6 +6,7 @@
 #include "drawing/iconoutline.h"
 #include "report/summary/graphsummary.h"
 #include "report/summary/headline.h"
+#include "report/summary/incident.h"
 
 #include <cmath>
 
@@ -95,8 +96,9 @@ QString shapeCss(const Figure &figure)
 }
 
 /// Draws the picture in both themes. Each distinct pair of styles becomes a CSS class that begins with
-/// `variant`.
-Html graphSvg(const ReportContext &context, const GraphPicture &picture, const QString &variant)
+/// `prefix` and `variant`.
+Html graphSvg(const ReportContext &context, const GraphPicture &picture, const QString &variant,
+              const QString &prefix)
 {
     Drawing light{lightTokens()};
     Drawing dark{darkTokens()};
@@ -112,7 +114,7 @@ Html graphSvg(const ReportContext &context, const GraphPicture &picture, const Q
         const QString darkCss = colorsCss(dark.figures.at(i));
         QString &name = classes[lightCss + darkCss];
         if (name.isEmpty()) {
-            name = variant + QString::number(classes.size());
+            name = prefix + variant + QString::number(classes.size());
             lightRules += QStringLiteral(".%1{%2}").arg(name, lightCss);
             darkRules += QStringLiteral(".%1{%2}").arg(name, darkCss);
         }
@@ -135,17 +137,18 @@ Html graphSvg(const ReportContext &context, const GraphPicture &picture, const Q
                    inner);
 }
 
-GraphContent contentOf(const ReportContext &context)
+GraphContent contentOf(const ReportContext &context, const Incident *incident)
 {
+    const Diagnosis drawn = incident         ? diagnosisOf(*incident)
+        : wasStopped(context.investigated()) ? withConfirmedCausesOnly(context.diagnosis())
+                                             : context.diagnosis();
     QHash<QString, QString> names;
-    for (const GraphVertex &vertex : context.diagnosis().vertices) {
+    for (const GraphVertex &vertex : drawn.vertices) {
         if (!names.contains(vertex.node)) {
             names.insert(vertex.node, context.nodeName(vertex.node));
         }
     }
-    return graphContent(wasStopped(context.investigated()) ? withConfirmedCausesOnly(context.diagnosis())
-                                                           : context.diagnosis(),
-                        names, context.phrases);
+    return graphContent(drawn, names, context.phrases);
 }
 
 Html asTable(const ReportContext &context, const GraphContent &content)
@@ -176,9 +179,9 @@ Html asTable(const ReportContext &context, const GraphContent &content)
 
 } // namespace
 
-GraphPicture graphPicture(const ReportContext &context)
+GraphPicture graphPicture(const ReportContext &context, const Incident *incident)
 {
-    return layOutGraph(planGraph(contentOf(context)), kWideGraphRoom, GraphDensity::Regular);
+    return layOutGraph(planGraph(contentOf(context, incident)), kWideGraphRoom, GraphDensity::Regular);
 }
 
 Html lineIcon(const QString &name)
@@ -190,22 +193,23 @@ Html lineIcon(const QString &name)
                    element("path", {{"d", pathOf(iconOutline(name))}}));
 }
 
-Html graphSection(const ReportContext &context)
+Html graphSection(const ReportContext &context, const GraphBlock &block)
 {
-    if (context.diagnosis().vertices.isEmpty()) {
+    const GraphContent content = contentOf(context, block.incident ? &*block.incident : nullptr);
+    if (content.boxes.isEmpty()) {
         return {};
     }
-    const GraphContent content = contentOf(context);
     const GraphPlan plan = planGraph(content);
-    Html inner =
-        graphSvg(context, layOutGraph(plan, kWideGraphRoom, GraphDensity::Regular), QStringLiteral("wide"));
+    const QString prefix = block.incident ? QStringLiteral("then-") : QString();
+    Html inner = graphSvg(context, layOutGraph(plan, kWideGraphRoom, GraphDensity::Regular),
+                          QStringLiteral("wide"), prefix);
     inner << graphSvg(context, layOutGraph(plan, kPhoneGraphRoom, GraphDensity::Stacked),
-                      QStringLiteral("phone"));
+                      QStringLiteral("phone"), prefix);
     if (context.options.appendix) { // it lists every node, including those that the picture omits
         inner << folded(context.say(QT_TRANSLATE_NOOP("report", "Dependency table")),
                         asTable(context, content));
     }
-    return section("graph", context.say(QT_TRANSLATE_NOOP("report", "Dependencies")), inner);
+    return section(block.incident ? "incident-graph" : "graph", block.title, inner);
 }
 
 } // namespace gordian

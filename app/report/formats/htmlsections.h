@@ -16,7 +16,7 @@ Html partSection(const ReportContext &context, const DocumentPart &part);
 Html figuresSection(const ReportContext &context, const ReportDocument &document);
 Html blocksAsHtml(const ReportContext &context, const QVector<Block> &blocks);
 /// Includes heading and legend.
-Html graphSection(const ReportContext &context);
+Html graphSection(const ReportContext &context, const GraphBlock &block);
 Html timelineDrawing(const ReportContext &context);
 Html testMatrix(const TableBlock &block);
 Html hopPath(const TableBlock &block);

@@ -167,11 +167,13 @@ public:
         m_pieces.append(table);
     }
 
-    void operator()(const GraphBlock &)
+    void operator()(const GraphBlock &block)
     {
-        const QImage image = paintGraph(graphPicture(m_context), kGraphScale, m_colors);
+        const Incident *incident = block.incident ? &*block.incident : nullptr;
+        const QImage image = paintGraph(graphPicture(m_context, incident), kGraphScale, m_colors);
         const QSizeF size = QSizeF(image.size()) / kGraphScale;
-        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), image, size});
+        m_pieces.append(DocumentPicture{QLatin1String(incident ? "gordian:incident-graph" : "gordian:graph"),
+                                        image, size});
     }
 
 private:

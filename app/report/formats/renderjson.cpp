@@ -17,11 +17,11 @@
 #include "report/formats/jsonheadline.h"
 #include "report/formats/jsonnetwork.h"
 #include "report/formats/jsonvalues.h"
+#include "report/opinion/modelanswer.h"
 #include "report/reportcontext.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/manualsteps.h"
-#include "report/summary/modelanswer.h"
 #include "report/summary/postmortem.h"
 #include "report/summary/preflightsummary.h"
 #include "report/summary/relatedrunbooks.h"
@@ -372,6 +372,7 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     } else {
         report = limitedToDocument(std::move(report), composeDocument(context, exportDetailLevel(options)));
     }
+    insertIf(report, "notes", input.investigated.notes);
     report["collectedAt"] = timePoint(reportTime(input.investigated));
     if (Json changes = preflight ? Json() : changesAsJson(context); !changes.is_null()) {
         report["changes"] = std::move(changes);

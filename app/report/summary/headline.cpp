@@ -132,7 +132,11 @@ QString HeadlineWriter::caveat() const
     }
     if (const QStringList unread = diagnosis().workloads.value_or(WorkloadCoverage()).unread;
         !unread.isEmpty()) {
-        parts << say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1")).arg(unread.join(u", "));
+        constexpr qsizetype kMaxNamed = 12;
+        parts
+            << (unread.size() > kMaxNamed
+                    ? say(QT_TRANSLATE_NOOP("report", "Could not read the API objects"))
+                    : say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1")).arg(unread.join(u", ")));
     }
     if (const auto &covered = diagnosis().workloads;
         covered && covered->groups.size() > covered->gradedGroups && hasOnlyObjects(investigated())) {

@@ -4,6 +4,8 @@
 #include "report/summary/incident.h"
 
 #include "core/lists.h"
+#include "core/overallhealth.h"
+#include "report/changes/changesummary.h"
 #include "report/document/documentparts.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/failurechain.h"
@@ -41,7 +43,89 @@ void describeIncident(Incident &incident, const ReportInput &input, const QStrin
     }
 }
 
+void describeChanges(Incident &incident, const ReportInput &input, const QString &language)
+{
+    const Phrases phrases(language);
+    const QStringList &behind = input.diagnosis.causes.first().changes;
+    QVector<ReportedChange> changes = reportedChanges(CaseFormatter(input, phrases)).unfolded();
+    changes.removeIf([&](const ReportedChange &each) {
+        return std::ranges::none_of(each.ids, [&](const QString &id) { return behind.contains(id); });
+    });
+    incident.changes.resize(changes.size());
+    for (qsizetype i = 0; i < changes.size(); ++i) {
+        const ReportedChange &change = changes.at(i);
+        incident.changes[i].byLanguage[language] = QStringLiteral("%1: %2").arg(change.subject, change.values)
+            + (change.time.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(change.time));
+    }
+}
+
+/// The record is rewritten at each step of a fix, so a large cluster keeps only its most affected nodes.
+QStringList mostAffectedNodes(const Diagnosis &diagnosis, const FailureChain &chain)
+{
+    const QHash<QString, Health> healths = nodeHealths(diagnosis);
+    QStringList nodes = mapped(diagnosis.vertices, &GraphVertex::node);
+    std::ranges::stable_sort(nodes, std::greater(),
+                             [&](const QString &node) { return urgencyOf(healths.value(node)); });
+    nodes =
+        QStringList{QString(), diagnosis.causes.first().node} + mapped(chain.links, &ChainLink::node) + nodes;
+    nodes.removeDuplicates();
+    return nodes;
+}
+
+/// `diagnosis` has one cause.
+IncidentGraph graphOf(const Diagnosis &diagnosis)
+{
+    constexpr qsizetype kMaxNodes = 20;
+    const FailureChain chain = failureChain(diagnosis);
+    const QStringList ranked = mostAffectedNodes(diagnosis, chain);
+    const QStringList kept = ranked.mid(0, kMaxNodes + 1); // and the cluster
+    const auto origins = verticesOfCause(diagnosis.causes.first(), diagnosis);
+    IncidentGraph graph;
+    graph.omittedNodes = int(ranked.size() - kept.size());
+    graph.chain = mapped(chain.links, [](const ChainLink &link) { return vertexOf(link); });
+    QSet<QString> ids;
+    for (const GraphVertex &vertex : diagnosis.vertices) {
+        if (kept.contains(vertex.node)) {
+            ids << vertex.id;
+            graph.vertices.emplace_back(vertex).causes =
+                origins.contains(&vertex) ? QStringList{diagnosis.causes.first().id} : QStringList();
+        }
+    }
+    for (const GraphEdge &edge : diagnosis.edges) {
+        if (ids.contains(edge.from) && ids.contains(edge.to)) {
+            graph.edges.append({edge.from, edge.to, edge.kind, {}, edge.isPrimary});
+        }
+    }
+    return graph;
+}
+
 } // namespace
+
+Diagnosis diagnosisOf(const Incident &incident)
+{
+    Diagnosis diagnosis;
+    diagnosis.vertices = incident.graph.vertices;
+    diagnosis.edges = incident.graph.edges;
+    CauseVerdict &cause = diagnosis.causes.emplace_back();
+    cause.id = incident.cause;
+    cause.title = incident.title;
+    cause.confidence = incident.isConfirmed ? Confidence::Confirmed : Confidence::Likely;
+    for (const GraphVertex &vertex : incident.graph.vertices) {
+        cause.component = vertex.causes.isEmpty() ? cause.component : vertex.component;
+    }
+    for (const QString &id : incident.graph.chain) {
+        if (const GraphVertex *vertex = findBy(incident.graph.vertices, id, &GraphVertex::id)) {
+            cause.chain.append({vertex->node, vertex->component, {}, {}});
+        }
+    }
+    return diagnosis;
+}
+
+const CauseVerdict *causeRecommending(const RecoveryRule &rule, const Diagnosis &diagnosis)
+{
+    return findIf(diagnosis.causes,
+                  [&](const CauseVerdict &each) { return isStatedCause(each) && each.recovery == rule.id; });
+}
 
 Incident incidentOf(const ReportInput &input, const CauseVerdict &cause)
 {
@@ -55,6 +139,10 @@ Incident incidentOf(const ReportInput &input, const CauseVerdict &cause)
         return {};
     }
     Incident incident;
+    incident.cause = cause.id;
+    incident.title = cause.title;
+    incident.sentence = cause.sentence;
+    incident.graph = graphOf(alone);
     incident.isConfirmed = alone.causes.first().confidence == Confidence::Confirmed;
     incident.explanation = cause.why;
     incident.diagnosedAt = reportTime(input.investigated);
@@ -67,6 +155,7 @@ Incident incidentOf(const ReportInput &input, const CauseVerdict &cause)
     }
     for (const QString &language : {QStringLiteral("en"), QStringLiteral("ru")}) {
         describeIncident(incident, {input.investigated, alone, input.knowledge}, language, others);
+        describeChanges(incident, {input.investigated, alone, input.knowledge}, language);
     }
     return incident;
 }

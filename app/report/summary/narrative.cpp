@@ -275,12 +275,13 @@ void Narrator::addHealthySummary()
                                    .arg(m_words.phrases().number(okStatus));
     }
     const Coverage &coverage = diagnosis().coverage;
-    m_narrative.coverage =
-        m_words.say(QT_TRANSLATE_NOOP("report", "%1 of %2 checks completed on %3 of %4 nodes"))
-            .arg(m_words.phrases().number(coverage.checksEvaluated))
-            .arg(m_words.phrases().number(coverage.checks))
-            .arg(coverage.nodesDiagnosed)
-            .arg(coverage.nodes);
+    m_narrative.coverage = coverage.nodes == 0 && m_diagnosisPhase == DiagnosisPhase::InProgress
+        ? QString()
+        : m_words.say(QT_TRANSLATE_NOOP("report", "%1 of %2 checks completed on %3 of %4 nodes"))
+              .arg(m_words.phrases().number(coverage.checksEvaluated))
+              .arg(m_words.phrases().number(coverage.checks))
+              .arg(coverage.nodesDiagnosed)
+              .arg(coverage.nodes);
     if (const auto &covered = diagnosis().workloads; covered && hasOnlyObjects(investigated())) {
         m_narrative.coverage =
             m_words

@@ -73,6 +73,10 @@ private:
     static QString capitalized(const QString &text) { return text.left(1).toUpper() + text.mid(1); }
     bool reached(FixRunState state) const;
     Postmortem::Outcome outcome() const;
+    QString duration(Postmortem::Outcome result) const;
+    DocumentPart evidence() const;
+    DocumentPart graph() const;
+    DocumentPart causingChanges() const;
     QVector<Block> changes() const;
     TableBlock timeline() const;
     ListBlock verification() const;
@@ -118,6 +122,68 @@ Postmortem::Outcome PostmortemWriter::outcome() const
         return Outcome::OtherFailures;
     }
     return hasRelevantGaps(now.coverage) ? Outcome::Unconfirmed : Outcome::Resolved;
+}
+
+/// A lower bound: the logs may have been rotated since the first error.
+QString PostmortemWriter::duration(Postmortem::Outcome result) const
+{
+    using enum Postmortem::Outcome;
+    const Incident &incident = m_run.incident;
+    const bool hasError = incident.firstErrorAt.isValid() && incident.firstErrorAt < incident.diagnosedAt;
+    const QDateTime start = hasError ? incident.firstErrorAt : incident.diagnosedAt;
+    const bool hasEnded = result == Resolved || result == OtherFailures;
+    const FixRunEvent *applied = findBy(m_run.events, nameOf(FixRunState::Applied), &FixRunEvent::detail);
+    const QDateTime end = (applied ? *applied : m_run.events.first()).at;
+    if (end < start) {
+        return {};
+    }
+    const QString length = m_context.phrases.duration(start.secsTo(end) * 1000);
+    const QString from = m_context.phrases.timePoint(start);
+    return hasEnded ? say(QT_TRANSLATE_NOOP("report", "At least %1, from %2 until the fix was verified"))
+                          .arg(length, from)
+                    : say(QT_TRANSLATE_NOOP("report", "At least %1, from %2. The end is not confirmed."))
+                          .arg(length, from);
+}
+
+DocumentPart PostmortemWriter::evidence() const
+{
+    const Incident &incident = m_run.incident;
+    QVector<Quote> quotes;
+    for (const IncidentEvidence &each : incident.evidence) {
+        quotes.append({m_context.in(each.title), m_context.in(each.location), each.lines, {}, {}});
+    }
+    const ChainBlock chain{
+        mapped(incident.chain, [&](const LocalizedText &step) { return m_context.in(step); })};
+    return {QStringLiteral("incident"),
+            say(QT_TRANSLATE_NOOP("report", "Evidence before the fix")),
+            {quotesOf(quotes), chain, TextBlock{m_context.in(incident.explanation), TextEmphasis::Quiet}},
+            DocumentPart::Kind::Text,
+            true};
+}
+
+DocumentPart PostmortemWriter::graph() const
+{
+    const IncidentGraph &then = m_run.incident.graph;
+    const QString title = then.omittedNodes > 0
+        ? say(QT_TRANSLATE_NOOP("report",
+                                "Dependencies during the failure (less affected nodes left out: %1)"))
+              .arg(then.omittedNodes)
+        : say(QT_TRANSLATE_NOOP("report", "Dependencies during the failure"));
+    DocumentPart part{QStringLiteral("incident-graph"), title, {}, DocumentPart::Kind::Graph};
+    if (!then.vertices.isEmpty()) {
+        part.blocks << GraphBlock{title, m_run.incident};
+    }
+    return part;
+}
+
+DocumentPart PostmortemWriter::causingChanges() const
+{
+    ListBlock list;
+    for (const LocalizedText &change : m_run.incident.changes) {
+        list.entries.append({{}, m_context.in(change)});
+    }
+    return {
+        QStringLiteral("incident-changes"), say(QT_TRANSLATE_NOOP("report", "The change behind it")), {list}};
 }
 
 /// Commands can be long scripts, so they are only in the appendix.
@@ -209,27 +275,17 @@ Postmortem PostmortemWriter::write() const
     built.lead.blocks = {
         TextBlock{m_context.in(incident.impact), TextEmphasis::Plain,
                   say(QT_TRANSLATE_NOOP("report", "Impact before the fix"))},
+        TextBlock{duration(built.outcome), TextEmphasis::Plain, say(QT_TRANSLATE_NOOP("report", "Duration"))},
         TextBlock{m_recheckedAt.isValid()
                       ? m_current.what
                       : say(QT_TRANSLATE_NOOP(
                           "report", "Unknown. The node has not been diagnosed since the last change.")),
                   TextEmphasis::Plain, say(QT_TRANSLATE_NOOP("report", "Current state"))}};
 
-    QuotesBlock evidence;
-    for (const IncidentEvidence &each : incident.evidence) {
-        evidence.quotes.append({m_context.in(each.title), m_context.in(each.location), each.lines, {}, {}});
-    }
-    ChainBlock chain;
-    for (const LocalizedText &step : incident.chain) {
-        chain.steps << m_context.in(step);
-    }
     built.parts = {
-        {QStringLiteral("incident"),
-         say(QT_TRANSLATE_NOOP("report", "Evidence before the fix")),
-         {quotesOf(evidence.quotes), chain,
-          TextBlock{m_context.in(incident.explanation), TextEmphasis::Quiet}},
-         DocumentPart::Kind::Text,
-         true},
+        evidence(),
+        causingChanges(),
+        graph(),
         {QStringLiteral("fix"),
          say(QT_TRANSLATE_NOOP("report", "Fix on %1: %2"))
              .arg(m_context.nodeName(m_run.node), m_context.in(m_run.title)),
@@ -297,11 +353,13 @@ Json postmortemAsJson(const Postmortem &postmortem)
     const auto section = [](const DocumentPart &part) {
         return Json{{"id", part.id}, {"title", part.title}, {"paragraphs", paragraphsAsJson(part.blocks)}};
     };
+    QVector<DocumentPart> texts = postmortem.parts;
+    texts.removeIf([](const DocumentPart &part) { return paragraphsAsJson(part.blocks).empty(); });
     return {{"fixRun", postmortem.fixRun},
             {"outcome", kFixOutcomes[int(postmortem.outcome)].code},
             {"title", postmortem.lead.taggedTitle()},
             {"summary", paragraphsAsJson(postmortem.lead.blocks)},
-            {"sections", jsonArray(postmortem.parts, section)}};
+            {"sections", jsonArray(texts, section)}};
 }
 
 } // namespace gordian

@@ -23,6 +23,7 @@ public:
     /// Until the case is replaced or the cluster is removed.
     void follow(const SavedCluster &cluster);
     QString name() const { return m_cluster.name; } ///< empty: the case is not a saved cluster
+    const SavedCluster &cluster() const { return m_cluster; } ///< its ID is empty in that case
     /// The state before the latest check.
     std::optional<ClusterSnapshot> previousState() const;
     /// The checks of the history that can still be compared with, the latest first.

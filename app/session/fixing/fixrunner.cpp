@@ -254,6 +254,12 @@ Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &opt
             request.abandoned.append(known.plan.id);
         }
     }
+    const Diagnosis &diagnosis = m_investigation.diagnosis();
+    if (const CauseVerdict *cause = causeRecommending(rule, diagnosis)) {
+        m_incidents.insert(
+            draft.id,
+            incidentOf({m_investigation.currentCase(), diagnosis, m_investigation.knowledge()}, *cause));
+    }
     open(reachable);
     auto *planner = new RecoveryPlanner(m_shells, request, draft);
     m_planner.reset(planner);
@@ -455,6 +461,10 @@ void FixRunner::storeRun(const FixRun &fixRun, const QString &node)
     const auto &stored = m_investigation.currentCase().fixRuns;
     const auto earlier = std::ranges::find(stored, record.id, &FixRunRecord::id);
     record.incident = earlier == stored.cend() ? m_incidents.value(record.id) : earlier->incident;
+    if (record.cause.isEmpty()) { // the plan of a recovery does not depend on a diagnosis
+        record.cause = record.incident.cause;
+        record.causeSentence = record.incident.sentence;
+    }
     m_investigation.put(record);
 }
 

@@ -5,11 +5,11 @@
 
 #include "anonymize/textaliases.h"
 #include "assistant/mcpserver.h"
-#include "report/summary/quotations.h"
 #include "assistant/secondopinion.h"
 #include "core/json.h"
 #include "demo/demonode.h"
 #include "integration/assistant/scriptedmodel.h"
+#include "report/opinion/quotations.h"
 
 #include <QtTest>
 

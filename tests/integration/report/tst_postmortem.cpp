@@ -6,7 +6,10 @@
 #include "casefile/casestore.h"
 #include "casefile/fixrunrecords.h"
 #include "core/json.h"
+#include "core/lists.h"
+#include "demo/recordeddemos.h"
 #include "integration/report/realcases.h"
+#include "report/summary/componentstate.h"
 #include "report/summary/incident.h"
 #include "session/exportedcase.h"
 
@@ -66,8 +69,8 @@ private slots:
         for (const QByteArray &page : firstPages(reopened)) {
             for (const char *text :
                  {"Resolved", "uses cgroupfs", "Impact", "kube-apiserver", "cgroupDriver: systemd",
-                  "SystemdCgroup = true", "@@", "Earliest related error", "Fix started by",
-                  "Passed on the node", "targeted symptoms cleared"}) {
+                  "SystemdCgroup = true", "@@", "Earliest related error", "Fix started by", "Duration",
+                  "until the fix was verified", "Passed on the node", "targeted symptoms cleared"}) {
                 QVERIFY2(page.contains(text), text + page);
             }
         }
@@ -75,6 +78,59 @@ private slots:
         const QString russian = QStringLiteral("ru");
         QVERIFY(impact.in(russian) != impact.in(QStringLiteral("en")));
         QVERIFY(renderDocument(inputOf(reopened), {russian})->toPlainText().contains(impact.in(russian)));
+    }
+
+    void keepsTheGraphOfTheFailure()
+    {
+        const ExportedCase after = diagnosed(unpackCase(packCase(m_stages.resolved)).value());
+        const Incident &incident = after.investigated.fixRuns.first().incident;
+        const Phrases phrases(QStringLiteral("en"));
+        const auto drawn = [&](const Diagnosis &diagnosis) {
+            return mapped(componentCards(diagnosis, phrases), [](const ComponentCard &card) {
+                return QStringLiteral("%1 %2 %3").arg(card.id).arg(int(card.state)).arg(card.step);
+            });
+        };
+        QCOMPARE(drawn(diagnosisOf(incident)), drawn(diagnosed(m_stages.applied).diagnosis));
+        const QByteArray html = renderHtml(inputOf(after), {});
+        const qsizetype start = html.indexOf("id=\"incident-graph\"");
+        QVERIFY(start > 0
+                && html.mid(start, html.indexOf("</section>", start) - start).contains("Root cause"));
+    }
+
+    void namesTheChangeBehindTheCause()
+    {
+        const ExportedCase broken =
+            diagnosed(CaseStore::read(recordedDemoCase(QStringLiteral("bad-edit"))).value());
+        ExportedCase after = diagnosed(m_stages.resolved);
+        after.investigated.fixRuns.first().incident =
+            incidentOf(inputOf(broken), broken.diagnosis.causes.first());
+        for (const QByteArray &page : firstPages(after).mid(1)) {
+            QVERIFY2(page.mid(page.indexOf("The change behind it"), 400).contains("kube-apiserver.yaml"),
+                     page);
+        }
+    }
+
+    void aDamagedGraphIsLeftOut()
+    {
+        Case damaged = m_stages.resolved;
+        damaged.fixRuns.first().incident.graph.vertices.first().health = Health(7);
+        const ExportedCase reopened = diagnosed(unpackCase(packCase(damaged)).value());
+        QCOMPARE(outcome(reopened), u"resolved");
+        QVERIFY(!renderHtml(inputOf(reopened), {}).contains("incident-graph"));
+    }
+
+    void hasTheNotesInEveryFormat()
+    {
+        Case noted = m_stages.resolved;
+        noted.notes = QStringLiteral("Checkout was down.\nIt began at 203.0.113.9 <b>");
+        const ExportedCase reopened = diagnosed(unpackCase(packCase(noted)).value());
+        for (const QByteArray &page :
+             firstPages(reopened).mid(1) + QByteArrayList{renderJson(inputOf(reopened), {})}) {
+            QVERIFY2(page.contains("Checkout was down") && page.contains("203.0.113.9"), page);
+        }
+        QVERIFY(!renderHtml(inputOf(reopened), {}).contains("113.9 <b>"));
+        QVERIFY(!anonymized(reopened, m_plugins, Phrases(QStringLiteral("en")))
+                     ->investigated.notes.contains(u"203.0.113.9"));
     }
 
     void staleDataIsNotTheCurrentState()

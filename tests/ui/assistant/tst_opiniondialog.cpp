@@ -4,7 +4,7 @@
 #include "assistant/modelsettings.h"
 #include "casefile/casestore.h"
 #include "integration/assistant/scriptedmodel.h"
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 #include "ui/shell/situations.h"
 #include "ui/workflow/user.h"
 

@@ -11,7 +11,7 @@
 #include "findings/outputbox.h"
 #include "findings/paintedbutton.h"
 #include "findings/workbench/digestpanel.h"
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
 #include "shared/onworker.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "report/summary/quotations.h"
+#include "report/opinion/quotations.h"
 
 #include <QRegularExpression>
 

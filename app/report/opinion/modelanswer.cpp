@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "report/summary/modelanswer.h"
+#include "report/opinion/modelanswer.h"
 
 #include "report/formats/jsonvalues.h"
-#include "report/summary/quotations.h"
+#include "report/opinion/quotations.h"
 #include "report/visibletext.h"
 
 #include <QRegularExpression>
