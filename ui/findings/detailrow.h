@@ -33,6 +33,7 @@ struct DetailLink {
         Restart, ///< the component `id`
         Run, ///< the probe `id`
         Change, ///< `id`; empty: all
+        Network,
         Runbook, ///< of the cause `id`
     };
     Kind kind = Kind::None;

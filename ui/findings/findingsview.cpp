@@ -259,7 +259,9 @@ void FindingsView::updateDetails()
 // Without a layout, because the drawer shares the main panel: below the banner, beside the graph.
 void FindingsView::arrange()
 {
-    const bool isCompact = window()->width() < kCompactWidth;
+    constexpr int kCompactHeight =
+        760; // below it, the chain and the inspector would leave the graph too small
+    const bool isCompact = window()->width() < kCompactWidth || window()->height() < kCompactHeight;
     const QWidget *top = m_layers->currentWidget();
     const bool isDocked = !isCompact && top != m_text && top != m_evidencePanel;
     const int side = std::max(kInspectorWidth, m_inspector->minimumSizeHint().width() - kSpaceSm) + kSpaceSm;
@@ -359,6 +361,9 @@ void FindingsView::request(const DetailLink &link)
         break;
     case Kind::Change:
         emit changeRequested(link.id);
+        break;
+    case Kind::Network:
+        emit networkRequested();
         break;
     case Kind::Runbook:
         emit runbookRequested(link.id);

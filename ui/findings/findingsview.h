@@ -73,6 +73,7 @@ signals:
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
     void runRequested(const QString &node, const QString &probe);
+    void networkRequested();
     void changeRequested(const QString &id); ///< empty: all
     void runbookRequested(const QString &causeId);
     void textAdded(const QString &text);

@@ -3,6 +3,7 @@
 
 #include "findings/verdict.h"
 
+#include "core/computedoutput.h"
 #include "core/lists.h"
 #include "core/text/join.h"
 #include "core/text/sentences.h"
@@ -131,6 +132,11 @@ void Verdict::setCause(const DiagnosisContext &context)
                        : cutTo(dotSeparated(mapped(cause.faultRows, &FaultRow::text)), kMaxImpactLength);
     chain = chainSteps(context.diagnosis, *context.phrases);
     why = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)};
+    if (const CauseVerdict *found = findBy(context.diagnosis.causes, cause.id, &CauseVerdict::id)) {
+        hasPacketPath = std::ranges::any_of(found->proof + found->supports, [](const Evidence &each) {
+            return each.source.probe == kNetworkResultsProbe;
+        });
+    }
     if (causes.size() > 1) {
         const ReportedCause &second = causes.at(1);
         otherCauses << DetailRow{.health = Health::Failed,

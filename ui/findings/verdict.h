@@ -43,6 +43,7 @@ public:
     QString advice;
     SuggestedCommand command;
     int ruledOut = 0;
+    bool hasPacketPath = false; ///< the cause rests on a network test
     DetailLink why;
     QString actionText; ///< of the primary button; empty: none
     DetailLink action;

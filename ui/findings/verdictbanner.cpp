@@ -25,6 +25,7 @@ VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
       m_confirmed(new Pill(this)),
       m_scope(new ElidedLabel(this)),
       m_why(namedButton(name + QStringLiteral("Why"), this)),
+      m_path(namedButton(name + QStringLiteral("Path"), this)),
       m_ruledOut(namedButton(name + QStringLiteral("RuledOut"), this)),
       m_action(namedButton(name + QStringLiteral("Step"), this)),
       m_caveat(new TextLabel(FontRole::Medium, this)),
@@ -44,6 +45,7 @@ VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
     m_fault->setObjectName(name + QStringLiteral("Fault"));
     build();
     connect(m_why, &QPushButton::clicked, this, [this] { emit activated(m_verdict.why); });
+    connect(m_path, &QPushButton::clicked, this, [this] { emit activated({DetailLink::Kind::Network}); });
     connect(m_ruledOut, &QPushButton::clicked, this,
             [this] { emit activated({DetailLink::Kind::RuledOut}); });
     connect(m_action, &QPushButton::clicked, this, [this] { emit activated(m_verdict.action); });
@@ -73,7 +75,7 @@ void VerdictBanner::build()
     m_top->setSpacing(kSpaceSm);
     m_top->addStrut(32);
     m_top->setContentsMargins(0, 0, 0, 2);
-    for (QWidget *part : QWidgetList{m_label, m_confirmed, m_scope, m_why, m_ruledOut, m_action}) {
+    for (QWidget *part : QWidgetList{m_label, m_confirmed, m_scope, m_why, m_path, m_ruledOut, m_action}) {
         m_top->addWidget(part, part == m_scope ? 1 : 0);
     }
     for (QWidget *part : QWidgetList{m_caveat, m_headline, m_impact, m_fault, m_evidence, m_chain,
@@ -121,6 +123,7 @@ void VerdictBanner::refresh()
     m_confirmed->setVisible(shown.isConfirmed);
     m_scope->setText(shown.scope);
     showButton(m_why, shown.why.isNull() ? QString() : tr("&Why"));
+    showButton(m_path, shown.hasPacketPath ? tr("Packet path") : QString());
     showButton(m_ruledOut,
                shown.ruledOut == 0 ? QString() : tr("%n cause(s) ruled out", nullptr, shown.ruledOut));
     showButton(m_action, shown.actionText);

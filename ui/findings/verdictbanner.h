@@ -47,6 +47,7 @@ private:
     Pill *m_confirmed;
     ElidedLabel *m_scope;
     QPushButton *m_why;
+    QPushButton *m_path;
     QPushButton *m_ruledOut;
     QPushButton *m_action;
     TextLabel *m_caveat;

@@ -25,7 +25,7 @@ namespace gordian::ui {
 namespace {
 
 constexpr qreal kZoomStep = 1.25;
-constexpr qreal kMinRegularScale = 0.9; // below it, the cards become compact
+constexpr qreal kMinRegularScale = 0.9; // below it, the cards become compact, and then the view scrolls
 constexpr qreal kMaxFitScale = 1.4;
 constexpr qreal kPanStep = 48;
 constexpr qreal kEdgeHitRadius = 5;
@@ -138,10 +138,18 @@ void GraphView::compose()
         * (regular > 1     ? std::clamp(std::floor(regular * 9.5) / 10, 1.0, kMaxFitScale)
                : isRegular ? regular
                            : std::min(scaleAt(GraphDensity::Compact), 1.0));
-    m_picture = layOutGraph(m_plan, room().size() / scale,
+    const qreal shown = m_showsWhole ? scale : std::max(scale, natural * kMinRegularScale);
+    m_picture = layOutGraph(m_plan, room().size() / shown,
                             isRegular ? GraphDensity::Regular : GraphDensity::Compact, m_widths);
+    m_overflows = shown > scale;
     if (m_fitted) {
-        m_camera.fit(m_picture.body, room(), std::max(scale, GraphCamera::kMinScale));
+        const QSizeF needed = m_overflows ? m_picture.body.size() * shown : QSizeF();
+        m_camera.fit(m_picture.body, {room().topLeft(), room().size().expandedTo(needed)},
+                     std::max(shown, GraphCamera::kMinScale));
+        if (m_overflows && !m_plan.cards.isEmpty()) {
+            m_camera.reveal(m_picture.placeOf(cardsByPriority(m_plan).first().id),
+                            QSizeF(width(), room().bottom()), 0);
+        }
     }
     update();
     emit viewChanged();
@@ -166,7 +174,7 @@ void GraphView::setCurrent(const QString &vertex)
         showGroup(m_plan.content.path.contains(vertex) ? QString() : box->node);
     }
     const QRectF place = m_picture.placeOf(vertex);
-    if (!m_fitted && !place.isNull() && !room().contains(m_camera.toScreen(place))) {
+    if ((!m_fitted || m_overflows) && !place.isNull() && !room().contains(m_camera.toScreen(place))) {
         m_camera.reveal(place, QSizeF(width(), room().bottom()), kSpaceMd);
     }
     update();
@@ -185,6 +193,12 @@ QRectF GraphView::room() const
 
 void GraphView::fit()
 {
+    m_showsWhole = true;
+    followSize();
+}
+
+void GraphView::followSize()
+{
     m_fitted = true;
     m_hovered.clear();
     compose();
@@ -193,7 +207,8 @@ void GraphView::fit()
 void GraphView::showGroup(const QString &node)
 {
     m_plan = planGraph(m_plan.content, node);
-    fit();
+    m_showsWhole = false;
+    followSize();
 }
 
 void GraphView::startFresh()
@@ -293,7 +308,7 @@ void GraphView::wheelEvent(QWheelEvent *event)
 {
     if (event->modifiers() & Qt::ControlModifier) {
         zoom(event->position(), std::pow(1.0015, event->angleDelta().y()));
-    } else if (m_fitted) {
+    } else if (m_fitted && !m_overflows) {
         event->ignore(); // there is nothing to scroll to
         return;
     } else if (!event->pixelDelta().isNull()) {

@@ -62,6 +62,7 @@ protected:
 
 private:
     void compose();
+    void followSize();
     void click(const QPointF &at);
     void zoom(const QPointF &at, qreal factor);
     void pan(const QPointF &delta);
@@ -83,6 +84,8 @@ private:
     bool m_dragging = false;
     bool m_isDoubleClick = false; ///< the button is down for the second half of a double click
     bool m_fitted = true; ///< not panned or zoomed: follows the view size
+    bool m_showsWhole = false; ///< on request, even if the text gets too small to read
+    bool m_overflows = false; ///< at the smallest readable scale
 };
 
 } // namespace gordian::ui
