@@ -86,11 +86,7 @@ void RecentPanel::addCase(const QString &path)
 
 void RecentPanel::addConnection(const QString &lines)
 {
-    QStringList addresses;
-    for (const QString &line : lines.split(u'\n')) {
-        addresses << (line.startsWith(QLatin1String("ssh ")) ? line.section(u' ', -1) : line);
-    }
-    const QString named = addresses.join(QStringLiteral(", "));
+    const QString named = Recent::addressesOf(lines);
     ChoiceCard *card = addCard(QStringLiteral("connect"), named, tr("Recent connection"));
     card->setObjectName(QStringLiteral("latelyConnection"));
     card->setAccessibleName(tr("Reconnect to %1").arg(named));

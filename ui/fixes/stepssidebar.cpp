@@ -16,8 +16,6 @@ StepsSidebar::StepsSidebar(QWidget *parent)
     : QFrame(parent),
       m_noticeTitle(new TextLabel(FontRole::Strong, this)),
       m_notice(new TextLabel(FontRole::Body, this)),
-      m_riskTitle(new TextLabel(FontRole::Strong, this)),
-      m_risk(new TextLabel(FontRole::Body, this)),
       m_verifyTitle(new TextLabel(FontRole::Strong, this)),
       m_verify(new TextLabel(FontRole::Body, this)),
       m_rerun(new QPushButton(this)),
@@ -27,8 +25,8 @@ StepsSidebar::StepsSidebar(QWidget *parent)
     m_proof->setObjectName(QStringLiteral("showCauseEvidence"));
     m_rerun->setObjectName(QStringLiteral("collectToVerify"));
     auto *column = columnLayout(this, kSpaceXs, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
-    for (const auto &[title, text] : {std::pair{m_noticeTitle, m_notice}, std::pair{m_riskTitle, m_risk},
-                                      std::pair{m_verifyTitle, m_verify}}) {
+    for (const auto &[title, text] :
+         {std::pair{m_noticeTitle, m_notice}, std::pair{m_verifyTitle, m_verify}}) {
         text->setMuted(true);
         column->addWidget(title);
         column->addWidget(text);
@@ -41,18 +39,8 @@ StepsSidebar::StepsSidebar(QWidget *parent)
     connect(m_proof, &QPushButton::clicked, this, &StepsSidebar::showEvidenceRequested);
 }
 
-void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, bool canCollect)
+void StepsSidebar::setCause(const CauseVerdict &cause, bool canCollect)
 {
-    QStringList risks;
-    for (const FixStep &step : cause.steps) {
-        const QString risk = safeText(step.risk.in(language));
-        if (!risk.isEmpty() && !risks.contains(risk)) {
-            risks.append(risk);
-        }
-    }
-    m_risk->setText(risks.isEmpty()
-                        ? tr("The manual steps have no recorded risk. Review each one before you run it.")
-                        : risks.join(QStringLiteral("\n")));
     m_verify->setText(
         cause.explains.isEmpty()
             ? tr("After these steps, collect data again: the cause should no longer be reported.")
@@ -62,7 +50,6 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, 
         m_verify->setText(tr("This data is from text or a file. After these steps, paste new output or add a "
                              "node to collect from."));
     }
-    m_riskTitle->setText(tr("Risks"));
     m_verifyTitle->setText(tr("Checking the result"));
     m_rerun->setText(canCollect ? tr("Collect &again") : tr("&Add a node"));
     m_rerun->setAccessibleName(canCollect ? tr("Collect data again to verify the fix")

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Sidebar for a cause's steps: their changes and risks, and how to verify them. Owned by the Fix page; GUI
-// thread.
+// Sidebar for a cause's steps: what Gordian does with them, and how to verify them. Owned by the Fix page;
+// GUI thread.
 
 #include "core/diagnosis.h"
 
@@ -21,7 +21,7 @@ class StepsSidebar : public QFrame {
 public:
     explicit StepsSidebar(QWidget *parent = nullptr);
 
-    void setCause(const CauseVerdict &cause, const QString &language, bool canCollect);
+    void setCause(const CauseVerdict &cause, bool canCollect);
 
 signals:
     void collectAgainRequested();
@@ -32,8 +32,6 @@ private:
 
     TextLabel *m_noticeTitle;
     TextLabel *m_notice;
-    TextLabel *m_riskTitle;
-    TextLabel *m_risk;
     TextLabel *m_verifyTitle;
     TextLabel *m_verify;
     QPushButton *m_rerun;

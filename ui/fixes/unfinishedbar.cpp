@@ -67,9 +67,7 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
     makeFlat(leave);
     leave->setObjectName(QStringLiteral("leaveRemembered"));
     leave->setAccessibleName(leave->text() + QStringLiteral(": ") + text);
-    leave->setToolTip(tr("Hide this fix and take no further action. The backup stays on the node: gordianctl "
-                         "fix rollback %1 still rolls it back.")
-                          .arg(id));
+    leave->setToolTip(tr("Hide this fix and take no further action. The backup stays on the node."));
     leave->setEnabled(!m_presenter.isBusy());
     connect(leave, &QPushButton::clicked, &m_presenter, [this, id] { m_presenter.leave(id); });
     row->addWidget(leave);

@@ -266,7 +266,10 @@ QString CollectPage::stateText() const
         parts << tr("%n command(s) run", nullptr, m_commands);
     }
     if (m_investigation.isCollecting()) {
-        parts << (m_done > 0 ? QString() : tr("authenticating")) << remaining();
+        const auto hasLoggedIn = [](const NodeRecord &each) { return !each.account.isEmpty(); };
+        const bool isLoggingIn =
+            m_done == 0 && std::ranges::none_of(m_investigation.currentCase().nodes, hasLoggedIn);
+        parts << (isLoggingIn ? tr("authenticating") : QString()) << remaining();
     } else if (m_commands > 0 && elapsed() >= 0) {
         parts << m_language.phrases().duration(elapsed());
     }

@@ -42,9 +42,25 @@ QStringList Recent::connections()
 
 void Recent::addConnection(const QStringList &lines)
 {
-    if (!lines.isEmpty()) {
-        prepend(QStringLiteral("recent/connections"), lines.join(u'\n'));
+    if (lines.isEmpty()) {
+        return;
     }
+    // Their cards would look the same, and the later options are those that the user has settled on.
+    const QString key = QStringLiteral("recent/connections");
+    const QString added = lines.join(u'\n');
+    QStringList others = read(key);
+    others.removeIf([&](const QString &each) { return addressesOf(each) == addressesOf(added); });
+    QSettings().setValue(key, others);
+    prepend(key, added);
+}
+
+QString Recent::addressesOf(const QString &lines)
+{
+    QStringList addresses;
+    for (const QString &line : lines.split(u'\n')) {
+        addresses << (line.startsWith(QLatin1String("ssh ")) ? line.section(u' ', -1) : line);
+    }
+    return addresses.join(QStringLiteral(", "));
 }
 
 QStringList Recent::files()

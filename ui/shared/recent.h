@@ -19,6 +19,7 @@ public:
 
     static QStringList connections(); ///< each as typed input, one host per line; newest first
     static void addConnection(const QStringList &lines);
+    static QString addressesOf(const QString &lines); ///< of one of connections()
     /// Recently opened or saved files, then all other autosaved cases; existing files only.
     static QStringList files();
     static void addFile(const QString &path);

@@ -25,15 +25,24 @@ QString firstNodeOf(const Case &shown)
                                  : nodeName(shown, shown.nodes.first().node.id).left(kMaxNodeNameLength);
 }
 
+/// In local time. An empty case may have been open for days before its first connection.
+QDateTime startOf(const Case &shown)
+{
+    const bool isOverSsh = !shown.nodes.isEmpty() && shown.nodes.first().node.via == Via::Ssh;
+    return (!isOverSsh                 ? shown.createdAt
+                : shown.runs.isEmpty() ? QDateTime::currentDateTime()
+                                       : shown.runs.first().at)
+        .toLocalTime();
+}
+
 QString caseSubject(const Case &shown, const Phrases &phrases)
 {
     const Node &first = shown.nodes.first().node;
     const bool isNameless = first.origin == NodeOrigin::Pasted && first.name == QLatin1String("pasted");
     const QString name = isNameless ? phrases.say("Pasted text") : firstNodeOf(shown);
     const int others = int(shown.nodes.size()) - 1;
-    return QStringLiteral("%1 · %2").arg(
-        others > 0 ? name + QStringLiteral(" +%1").arg(others) : name,
-        shown.createdAt.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm")));
+    return QStringLiteral("%1 · %2").arg(others > 0 ? name + QStringLiteral(" +%1").arg(others) : name,
+                                         startOf(shown).toString(QStringLiteral("yyyy-MM-dd HH:mm")));
 }
 
 QString caseVerdict(const Narrative &reportedInfo)
@@ -52,7 +61,7 @@ QString caseFileName(const Investigation &investigation, const Language &languag
     static const QRegularExpression invalidChars(QStringLiteral(R"(^\W+|[^\w.-]+)"),
                                                  QRegularExpression::UseUnicodePropertiesOption);
     const Case &shown = investigation.currentCase();
-    const QDateTime begun = shown.createdAt.toLocalTime();
+    const QDateTime begun = startOf(shown);
     const QVector<ReportedCause> causes = currentNarrative(investigation, language).causes;
     const QString node = firstNodeOf(shown).remove(invalidChars);
     return QStringList{node.isEmpty() ? QStringLiteral("case") : node, begun.date().toString(Qt::ISODate),

@@ -469,7 +469,7 @@ void TestFixRunPanel::showsBackupLocation()
     QVERIFY(harness.previews());
     const QString directory = scene.path(QStringLiteral("var/gordian/fixes/")) + harness.presenter.plan().id;
     QVERIFY(text("fixRunBackup").contains(directory));
-    QVERIFY(text("fixRunUndo").contains(harness.presenter.plan().id));
+    QVERIFY(text("fixRunUndo").contains(u"Roll back a fix"));
     QVERIFY(text("fixRunRisk").startsWith(QStringLiteral("Risk: ")));
     harness.button("applyFix")->click();
     QVERIFY(harness.reaches(Phase::Ended));

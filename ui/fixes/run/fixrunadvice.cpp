@@ -26,8 +26,9 @@ QString rootAdvice()
 
 QString otherRunAdvice()
 {
-    return Advice::tr("Resume or roll back the unfinished fix on the computer that started it; “gordianctl "
-                      "fix status” lists the fixes started from this computer.");
+    return Advice::tr(
+        "Resume or roll back the unfinished fix on the computer that started it. There, Gordian "
+        "lists it at the top of the window.");
 }
 
 QString byHand()

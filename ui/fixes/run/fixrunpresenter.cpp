@@ -469,7 +469,9 @@ QVector<FixRunPresenter::AppliedRun> FixRunPresenter::appliedRuns() const
         const auto isTarget = [&](const NodeRecord &record) {
             return isSameTarget(record.node, result.node);
         };
-        if (fixRun.state == FixRunState::Applied && !result.isRecovery()
+        const bool isReversible =
+            !result.isRecovery() || (result.recovery.pointOfNoReturn < 0 && !rollbackSteps(fixRun).isEmpty());
+        if ((fixRun.state == FixRunState::Applied || fixRun.state == FixRunState::Left) && isReversible
             && std::ranges::any_of(m_investigation.currentCase().nodes, isTarget)) {
             const QStringList parts{result.fix.title.in(m_language.code()),
                                     result.node.name.isEmpty() ? result.node.endpoint.host : result.node.name,

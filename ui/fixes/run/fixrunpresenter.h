@@ -68,7 +68,7 @@ public:
         QString id;
         QString text;
     };
-    /// Fixes applied to the nodes of this case, also in earlier cases; newest first.
+    /// Fixes that were applied or dismissed on the nodes of this case, also in earlier cases; newest first.
     QVector<AppliedRun> appliedRuns() const;
     /// The case has a real node.
     bool canRecover() const;

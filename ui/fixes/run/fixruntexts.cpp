@@ -186,9 +186,8 @@ QString FixRunTexts::rollbackText() const
         return tr("Click Roll back. The demo node runs in a temporary directory; nothing else on this "
                   "computer is changed.");
     }
-    return tr("Click Roll back; for an unfinished fix, this also works after restarting Gordian. Or run at "
-              "any time: gordianctl fix rollback %1")
-        .arg(m_now.plan.id);
+    return tr(
+        "Click Roll back. Later, also after restarting Gordian, use “Roll back a fix” on the Fix page.");
 }
 
 QString FixRunTexts::detail() const
