@@ -369,6 +369,44 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::MaintenanceFormatter</name>
+    <message numerus="yes">
+        <source>%n more item(s)</source>
+        <translation>
+            <numerusform>%n more item</numerusform>
+            <numerusform>%n more items</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) left</source>
+        <translation>
+            <numerusform>%n day left</numerusform>
+            <numerusform>%n days left</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n year(s) left</source>
+        <translation>
+            <numerusform>%n year left</numerusform>
+            <numerusform>%n years left</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The latest snapshot is %n day(s) old</source>
+        <translation>
+            <numerusform>The latest snapshot is %n day old</numerusform>
+            <numerusform>The latest snapshot is %n days old</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::MatchList</name>
     <message numerus="yes">
         <source>%Ln matching line(s)</source>

@@ -210,10 +210,6 @@
         <translation>Проверьте права пользователя на узле командой «sudo -l». В разделе «Подключение» уберите узел и добавьте снова, указав root или пользователя с доступом к sudo.</translation>
     </message>
     <message>
-        <source>Resume or roll back the unfinished fix on the computer that started it; “gordianctl fix status” lists the fixes started from this computer.</source>
-        <translation>Продолжите или откатите незавершённое исправление на компьютере, где оно запущено; «gordianctl fix status» покажет исправления, запущенные с этого компьютера.</translation>
-    </message>
-    <message>
         <source>Follow the manual steps listed for this cause.</source>
         <translation>Выполните вручную шаги, указанные для этой причины.</translation>
     </message>
@@ -264,6 +260,10 @@
     <message>
         <source>Find out who changed the path and why. Make root its owner, remove write access for others, then refresh the preview.</source>
         <translation>Выясните, кто и зачем изменил этот файл или каталог. Назначьте его владельцем root, запретите запись остальным и обновите предпросмотр.</translation>
+    </message>
+    <message>
+        <source>Resume or roll back the unfinished fix on the computer that started it. There, Gordian lists it at the top of the window.</source>
+        <translation>Продолжите или откатите незавершённое исправление на компьютере, с которого оно запущено. Там Gordian показывает его вверху окна.</translation>
     </message>
 </context>
 <context>
@@ -406,6 +406,10 @@
             <numerusform>%1 и ещё %n</numerusform>
             <numerusform>%1 и ещё %n</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Demo recording</source>
+        <translation>Демозапись</translation>
     </message>
 </context>
 <context>
@@ -1775,6 +1779,10 @@
         <source>S&amp;ilence a finding…</source>
         <translation>Отключить &amp;уведомление…</translation>
     </message>
+    <message>
+        <source>&amp;Maintenance</source>
+        <translation>О&amp;бслуживание</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::CollectModel</name>
@@ -2060,6 +2068,45 @@
     <message>
         <source>From your kubeconfig</source>
         <translation>Из вашего kubeconfig</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::DemoMenu</name>
+    <message>
+        <source>&amp;Broken control plane</source>
+        <translation>&amp;Неисправный control plane</translation>
+    </message>
+    <message>
+        <source>Expired &amp;certificates</source>
+        <translation>Истёкшие &amp;сертификаты</translation>
+    </message>
+    <message>
+        <source>Dropped &amp;VXLAN packets</source>
+        <translation>&amp;Потеря пакетов VXLAN</translation>
+    </message>
+    <message>
+        <source>A bad &amp;edit, with its baseline</source>
+        <translation>&amp;Ошибочная правка и эталон для сравнения</translation>
+    </message>
+    <message>
+        <source>Failing &amp;workloads</source>
+        <translation>Сбои &amp;рабочих нагрузок</translation>
+    </message>
+    <message>
+        <source>Lost etcd &amp;quorum</source>
+        <translation>Потеря &amp;кворума etcd</translation>
+    </message>
+    <message>
+        <source>&amp;Upgrade check: no-go</source>
+        <translation>Проверка обновления: не&amp;льзя</translation>
+    </message>
+    <message>
+        <source>&amp;Healthy multi-node cluster</source>
+        <translation>&amp;Исправный кластер из нескольких узлов</translation>
+    </message>
+    <message>
+        <source>Demo &amp;recordings</source>
+        <translation>Демо&amp;записи</translation>
     </message>
 </context>
 <context>
@@ -2927,10 +2974,6 @@
         <translation>На %1 в %2. Файлы копируются туда перед изменением, копии проверяются по контрольной сумме.</translation>
     </message>
     <message>
-        <source>Click Roll back; for an unfinished fix, this also works after restarting Gordian. Or run at any time: gordianctl fix rollback %1</source>
-        <translation>Нажмите «Откатить»; для незавершённого исправления кнопка доступна и после перезапуска Gordian. Также можно в любой момент выполнить: gordianctl fix rollback %1</translation>
-    </message>
-    <message>
         <source>The node is waiting for input. Respond on the Connect page.</source>
         <translation>Узел ожидает ввода. Ответьте в разделе «Подключение».</translation>
     </message>
@@ -3001,6 +3044,10 @@
     <message>
         <source>The revert did not help and was rolled back. The diagnosis now turns to other changes.</source>
         <translation>Возврат не помог и отменён. Теперь диагностика рассматривает другие изменения.</translation>
+    </message>
+    <message>
+        <source>Click Roll back. Later, also after restarting Gordian, use “Roll back a fix” on the Fix page.</source>
+        <translation>Нажмите «Откатить». Позже, в том числе после перезапуска Gordian, используйте «Откатить исправление» на странице «Исправление».</translation>
     </message>
 </context>
 <context>
@@ -3102,12 +3149,12 @@
         <translation>Для этой причины пока нет шагов исправления. Подтверждения и ссылки есть в результатах диагностики.</translation>
     </message>
     <message>
-        <source>Risks</source>
-        <translation>Риски</translation>
-    </message>
-    <message>
         <source>&amp;Add a node</source>
         <translation>Добавить &amp;узел</translation>
+    </message>
+    <message>
+        <source>About these steps</source>
+        <translation>Об этих шагах</translation>
     </message>
 </context>
 <context>
@@ -3698,6 +3745,327 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     </message>
 </context>
 <context>
+    <name>gordian::ui::MaintenanceActions</name>
+    <message>
+        <source>%1: connect to a control plane node, or open a saved cluster. Maintenance opens after the diagnosis.</source>
+        <translation>%1: подключитесь к узлу control plane или откройте сохранённый кластер. После диагностики откроется «Обслуживание».</translation>
+    </message>
+    <message>
+        <source>Calendar saved to %1.</source>
+        <translation>Календарь сохранён в %1.</translation>
+    </message>
+    <message>
+        <source>Export calendar</source>
+        <translation>В календарь</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MaintenanceFormatter</name>
+    <message>
+        <source>Upgrade check</source>
+        <translation>Обновление</translation>
+    </message>
+    <message>
+        <source>Reboot check</source>
+        <translation>Перезагрузка</translation>
+    </message>
+    <message>
+        <source>Show diagnosis</source>
+        <translation>Показать диагноз</translation>
+    </message>
+    <message>
+        <source>Nothing is due</source>
+        <translation>Срочных работ нет</translation>
+    </message>
+    <message>
+        <source>Review recovery</source>
+        <translation>План восстановления</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Сертификаты</translation>
+    </message>
+    <message>
+        <source>Review renewal</source>
+        <translation>План обновления</translation>
+    </message>
+    <message>
+        <source>Show blockers</source>
+        <translation>Показать препятствия</translation>
+    </message>
+    <message>
+        <source>Take snapshot…</source>
+        <translation>Создать снимок…</translation>
+    </message>
+    <message>
+        <source>Each node</source>
+        <translation>Каждый узел</translation>
+    </message>
+    <message>
+        <source>To %1</source>
+        <translation>До %1</translation>
+    </message>
+    <message>
+        <source>Within %1</source>
+        <translation>В пределах %1</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Проверить</translation>
+    </message>
+    <message>
+        <source>Outdated: check again</source>
+        <translation>Устарело: проверьте снова</translation>
+    </message>
+    <message>
+        <source>Not checked yet</source>
+        <translation>Ещё не проверялось</translation>
+    </message>
+    <message>
+        <source>The Kubernetes version is unknown.</source>
+        <translation>Версия Kubernetes неизвестна.</translation>
+    </message>
+    <message>
+        <source>Finds what an upgrade would break or overwrite. It changes nothing.</source>
+        <translation>Находит, что обновление сломает или перезапишет. Ничего не изменяет.</translation>
+    </message>
+    <message>
+        <source>Finds what would not come back after a reboot. It changes nothing.</source>
+        <translation>Находит, что не запустится после перезагрузки. Ничего не изменяет.</translation>
+    </message>
+    <message>
+        <source>What a reboot would change</source>
+        <translation>Что изменит перезагрузка</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>План…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more item(s)</source>
+        <translation>
+            <numerusform>Ещё %n пункт</numerusform>
+            <numerusform>Ещё %n пункта</numerusform>
+            <numerusform>Ещё %n пунктов</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n проверка пройдена</numerusform>
+            <numerusform>%n проверки пройдены</numerusform>
+            <numerusform>%n проверок пройдено</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>срок истёк</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) left</source>
+        <translation>
+            <numerusform>остался %n день</numerusform>
+            <numerusform>осталось %n дня</numerusform>
+            <numerusform>осталось %n дней</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n year(s) left</source>
+        <translation>
+            <numerusform>остался %n год</numerusform>
+            <numerusform>осталось %n года</numerusform>
+            <numerusform>осталось %n лет</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Could not check</source>
+        <translation>Не удалось проверить</translation>
+    </message>
+    <message>
+        <source>No certificates were read.</source>
+        <translation>Сертификаты не прочитаны.</translation>
+    </message>
+    <message>
+        <source>Export calendar</source>
+        <translation>В календарь</translation>
+    </message>
+    <message>
+        <source>Earliest on the checked nodes, on disk and as served</source>
+        <translation>Ближайший срок на проверенных узлах, на диске и в работе</translation>
+    </message>
+    <message>
+        <source>MMM d, yyyy</source>
+        <translation>dd.MM.yyyy</translation>
+    </message>
+    <message>
+        <source>No etcd node was searched. That needs root privileges.</source>
+        <translation>Поиск на узлах etcd не выполнялся. Для него нужны права root.</translation>
+    </message>
+    <message>
+        <source>No etcd snapshot found on the nodes</source>
+        <translation>Снимки etcd на узлах не найдены</translation>
+    </message>
+    <message>
+        <source>Searched: %1</source>
+        <translation>Просмотрены: %1</translation>
+    </message>
+    <message>
+        <source>The latest snapshot is less than a day old</source>
+        <translation>Последнему снимку меньше суток</translation>
+    </message>
+    <message numerus="yes">
+        <source>The latest snapshot is %n day(s) old</source>
+        <translation>
+            <numerusform>Последнему снимку %n день</numerusform>
+            <numerusform>Последнему снимку %n дня</numerusform>
+            <numerusform>Последнему снимку %n дней</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Database: %1 of the %2 quota</source>
+        <translation>База данных: %1 при квоте %2</translation>
+    </message>
+    <message>
+        <source>Checksum valid</source>
+        <translation>Сумма верна</translation>
+    </message>
+    <message>
+        <source>Download…</source>
+        <translation>Скачать…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Восстановить…</translation>
+    </message>
+    <message>
+        <source>etcd snapshots</source>
+        <translation>Снимки etcd</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Проверки выключены</translation>
+    </message>
+    <message>
+        <source>Only a saved cluster can be checked on a schedule.</source>
+        <translation>По расписанию можно проверять только сохранённый кластер.</translation>
+    </message>
+    <message>
+        <source>They keep the baseline fresh, and report each new finding once.</source>
+        <translation>Они обновляют эталон и один раз сообщают о каждой новой находке.</translation>
+    </message>
+    <message>
+        <source>Every %1, while Gordian is open or in the tray</source>
+        <translation>Раз в %1, пока Gordian открыт или свёрнут в трей</translation>
+    </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation>Последняя проверка: %1</translation>
+    </message>
+    <message>
+        <source>A scheduled check was missed</source>
+        <translation>Проверка по расписанию пропущена</translation>
+    </message>
+    <message>
+        <source>Scheduled checks</source>
+        <translation>Расписание</translation>
+    </message>
+    <message>
+        <source>Save cluster…</source>
+        <translation>Сохранить кластер…</translation>
+    </message>
+    <message>
+        <source>Schedule…</source>
+        <translation>Настроить…</translation>
+    </message>
+    <message>
+        <source>Silenced until %1</source>
+        <translation>Заглушено до %1</translation>
+    </message>
+    <message>
+        <source>Unsilence</source>
+        <translation>Вернуть</translation>
+    </message>
+    <message>
+        <source>Silence a finding…</source>
+        <translation>Заглушить находку…</translation>
+    </message>
+    <message>
+        <source>Recommended: %1</source>
+        <translation>Рекомендуется: %1</translation>
+    </message>
+    <message>
+        <source>Not needed: %1</source>
+        <translation>Не требуется: %1</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Не требуется</translation>
+    </message>
+    <message>
+        <source>Needs a snapshot on an etcd node</source>
+        <translation>Нужен снимок на узле etcd</translation>
+    </message>
+    <message>
+        <source>Recoveries</source>
+        <translation>Восстановление</translation>
+    </message>
+    <message>
+        <source>%1 of %2 available</source>
+        <translation>доступно %1 из %2</translation>
+    </message>
+    <message>
+        <source>They need SSH access</source>
+        <translation>нужен доступ по SSH</translation>
+    </message>
+    <message>
+        <source>This data is more than a day old</source>
+        <translation>Этим данным больше суток</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Проверить снова</translation>
+    </message>
+    <message>
+        <source>Nothing is due in what was checked</source>
+        <translation>В проверенной части срочных работ нет</translation>
+    </message>
+    <message>
+        <source>Could not check: %1</source>
+        <translation>Не удалось проверить: %1</translation>
+    </message>
+    <message>
+        <source>some nodes or components</source>
+        <translation>часть узлов или компонентов</translation>
+    </message>
+    <message>
+        <source>certificates</source>
+        <translation>сертификаты</translation>
+    </message>
+    <message>
+        <source>parts of a preflight check</source>
+        <translation>часть предварительной проверки</translation>
+    </message>
+    <message>
+        <source>Current state: %1</source>
+        <translation>Сейчас: %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MaintenancePage</name>
+    <message>
+        <source>Maintenance</source>
+        <translation>Обслуживание</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation>Экспорт отчёта</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::MatchList</name>
     <message numerus="yes">
         <source>%Ln matching line(s)</source>
@@ -3753,6 +4121,57 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Error</source>
         <translation>Ошибка</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ModelForm</name>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Тайм-аут в секундах</translation>
+    </message>
+    <message>
+        <source>Maximum tool calls</source>
+        <translation>Максимум вызовов инструментов</translation>
+    </message>
+    <message>
+        <source>Empty: the saved key, if any</source>
+        <translation>Пусто: сохранённый ключ, если есть</translation>
+    </message>
+    <message>
+        <source>API key (saved in the keyring)</source>
+        <translation>Ключ API (хранится в связке ключей)</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>Модель</translation>
+    </message>
+    <message>
+        <source>Endpoint (OpenAI-compatible)</source>
+        <translation>Адрес (совместимый с OpenAI)</translation>
+    </message>
+    <message>
+        <source>List models</source>
+        <translation>Получить список моделей</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>Другой</translation>
+    </message>
+    <message>
+        <source>Choose a server</source>
+        <translation>Выберите сервер</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Сервер</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Подключение…</translation>
+    </message>
+    <message>
+        <source>Models on the server: %1</source>
+        <translation>Моделей на сервере: %1</translation>
     </message>
 </context>
 <context>
@@ -4144,100 +4563,6 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
-    <name>gordian::ui::ModelForm</name>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Тайм-аут в секундах</translation>
-    </message>
-    <message>
-        <source>Maximum tool calls</source>
-        <translation>Максимум вызовов инструментов</translation>
-    </message>
-    <message>
-        <source>Empty: the saved key, if any</source>
-        <translation>Пусто: сохранённый ключ, если есть</translation>
-    </message>
-    <message>
-        <source>API key (saved in the keyring)</source>
-        <translation>Ключ API (хранится в связке ключей)</translation>
-    </message>
-    <message>
-        <source>Model</source>
-        <translation>Модель</translation>
-    </message>
-    <message>
-        <source>Endpoint (OpenAI-compatible)</source>
-        <translation>Адрес (совместимый с OpenAI)</translation>
-    </message>
-    <message>
-        <source>List models</source>
-        <translation>Получить список моделей</translation>
-    </message>
-    <message>
-        <source>Other</source>
-        <translation>Другой</translation>
-    </message>
-    <message>
-        <source>Choose a server</source>
-        <translation>Выберите сервер</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>Сервер</translation>
-    </message>
-    <message>
-        <source>Connecting…</source>
-        <translation>Подключение…</translation>
-    </message>
-    <message>
-        <source>Models on the server: %1</source>
-        <translation>Моделей на сервере: %1</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::OpinionPanel</name>
-    <message>
-        <source>Copy for an assistant</source>
-        <translation>Копировать для ИИ</translation>
-    </message>
-    <message>
-        <source>Answer of the model</source>
-        <translation>Ответ модели</translation>
-    </message>
-    <message>
-        <source>Found in the evidence</source>
-        <translation>Есть в собранных данных</translation>
-    </message>
-    <message>
-        <source>Not in the evidence, possibly invented</source>
-        <translation>Нет в данных, возможно, выдумано</translation>
-    </message>
-    <message>
-        <source>Second opinion</source>
-        <translation>Второе мнение</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Не проверено</translation>
-    </message>
-    <message>
-        <source>Ask a follow-up question</source>
-        <translation>Уточняющий вопрос</translation>
-    </message>
-    <message>
-        <source>Send…</source>
-        <translation>Отправить…</translation>
-    </message>
-    <message>
-        <source>Ask…</source>
-        <translation>Спросить…</translation>
-    </message>
-    <message>
-        <source>Set up…</source>
-        <translation>Настроить…</translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::OpinionDialog</name>
     <message>
         <source>The model calls %1</source>
@@ -4297,6 +4622,49 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::OpinionPanel</name>
+    <message>
+        <source>Copy for an assistant</source>
+        <translation>Копировать для ИИ</translation>
+    </message>
+    <message>
+        <source>Answer of the model</source>
+        <translation>Ответ модели</translation>
+    </message>
+    <message>
+        <source>Found in the evidence</source>
+        <translation>Есть в собранных данных</translation>
+    </message>
+    <message>
+        <source>Not in the evidence, possibly invented</source>
+        <translation>Нет в данных, возможно, выдумано</translation>
+    </message>
+    <message>
+        <source>Second opinion</source>
+        <translation>Второе мнение</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Не проверено</translation>
+    </message>
+    <message>
+        <source>Ask a follow-up question</source>
+        <translation>Уточняющий вопрос</translation>
+    </message>
+    <message>
+        <source>Send…</source>
+        <translation>Отправить…</translation>
+    </message>
+    <message>
+        <source>Ask…</source>
+        <translation>Спросить…</translation>
+    </message>
+    <message>
+        <source>Set up…</source>
+        <translation>Настроить…</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::OptionFields</name>
     <message>
         <source>%1 (optional)</source>
@@ -4309,14 +4677,6 @@ file:    %5, line %6</source>
 </context>
 <context>
     <name>gordian::ui::OtherSourcesPanel</name>
-    <message>
-        <source>&amp;Broken control plane</source>
-        <translation>&amp;Неисправный control plane</translation>
-    </message>
-    <message>
-        <source>&amp;Healthy multi-node cluster</source>
-        <translation>&amp;Исправный кластер из нескольких узлов</translation>
-    </message>
     <message>
         <source>&amp;Paste logs</source>
         <translation>&amp;Вставить логи</translation>
@@ -4338,8 +4698,16 @@ file:    %5, line %6</source>
         <translation>Попробовать &amp;демо</translation>
     </message>
     <message>
-        <source>A broken control plane or a healthy cluster</source>
-        <translation>Сбой control plane или исправный кластер</translation>
+        <source>&amp;Maintenance</source>
+        <translation>О&amp;бслуживание</translation>
+    </message>
+    <message>
+        <source>Upgrade check, snapshots, recovery</source>
+        <translation>Обновление, снимки, восстановление</translation>
+    </message>
+    <message>
+        <source>Recordings of common incidents</source>
+        <translation>Записи типичных сбоев</translation>
     </message>
 </context>
 <context>
@@ -4351,30 +4719,6 @@ file:    %5, line %6</source>
     <message>
         <source>Export report</source>
         <translation>Экспорт отчёта</translation>
-    </message>
-    <message>
-        <source>Preflight check</source>
-        <translation>Проверить заранее</translation>
-    </message>
-    <message>
-        <source>Check an upgrade to %1</source>
-        <translation>Проверить обновление до %1</translation>
-    </message>
-    <message>
-        <source>Check a patch upgrade within %1</source>
-        <translation>Проверить обновление в пределах %1</translation>
-    </message>
-    <message>
-        <source>Check certificate expiry</source>
-        <translation>Проверить срок действия сертификатов</translation>
-    </message>
-    <message>
-        <source>Check a reboot of each node</source>
-        <translation>Проверить перезагрузку каждого узла</translation>
-    </message>
-    <message>
-        <source>Check a reboot of %1</source>
-        <translation>Проверить перезагрузку %1</translation>
     </message>
 </context>
 <context>
@@ -4412,8 +4756,12 @@ file:    %5, line %6</source>
         <translation>В сравнении с %1</translation>
     </message>
     <message>
-        <source>Export calendar</source>
-        <translation>В календарь</translation>
+        <source>Snapshots</source>
+        <translation>Снимки</translation>
+    </message>
+    <message>
+        <source>Renewal</source>
+        <translation>Обновление</translation>
     </message>
 </context>
 <context>
@@ -4754,6 +5102,14 @@ file:    %5, line %6</source>
         <source>Replaces hostnames, domains, addresses and usernames, including in the raw data. The anonymization map stays on this computer.</source>
         <translation>Заменяет имена хостов и пользователей, домены и адреса, в том числе в приложенных данных. Таблица замен остаётся на этом компьютере.</translation>
     </message>
+    <message>
+        <source>Notes</source>
+        <translation>Заметки</translation>
+    </message>
+    <message>
+        <source>Your notes: who was affected, and what happens next</source>
+        <translation>Ваши заметки: кого затронул сбой и что делать дальше</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::RestartBar</name>
@@ -5027,10 +5383,6 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::StepsSidebar</name>
     <message>
-        <source>The manual steps have no recorded risk. Review each one before you run it.</source>
-        <translation>Для ручных шагов риски не указаны. Проверьте каждый шаг перед выполнением.</translation>
-    </message>
-    <message>
         <source>After these steps, collect data again: the cause should no longer be reported.</source>
         <translation>После этих шагов повторите сбор данных: причина должна исчезнуть из результатов.</translation>
     </message>
@@ -5049,10 +5401,6 @@ file:    %5, line %6</source>
     <message>
         <source>Gordian only shows these steps. Run them on the node yourself, in order.</source>
         <translation>Gordian только показывает шаги. Выполните их на узле самостоятельно, по порядку.</translation>
-    </message>
-    <message>
-        <source>Risks</source>
-        <translation>Риски</translation>
     </message>
     <message>
         <source>Checking the result</source>
@@ -5275,12 +5623,12 @@ file:    %5, line %6</source>
         <translation>Скрыть</translation>
     </message>
     <message>
-        <source>Hide this fix and take no further action. The backup stays on the node: gordianctl fix rollback %1 still rolls it back.</source>
-        <translation>Скрыть исправление и оставить всё как есть. Резервная копия останется на узле: команда gordianctl fix rollback %1 по-прежнему выполнит откат.</translation>
-    </message>
-    <message>
         <source>Roll back…</source>
         <translation>Откатить…</translation>
+    </message>
+    <message>
+        <source>Hide this fix and take no further action. The backup stays on the node.</source>
+        <translation>Скрыть это исправление и больше ничего не делать. Резервная копия останется на узле.</translation>
     </message>
 </context>
 <context>
@@ -5300,6 +5648,10 @@ file:    %5, line %6</source>
             <numerusform>Исключены %n причины</numerusform>
             <numerusform>Исключено %n причин</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Packet path</source>
+        <translation>Путь пакета</translation>
     </message>
 </context>
 <context>
@@ -5604,6 +5956,26 @@ file:    %5, line %6</source>
     <message>
         <source>Chan&amp;ges</source>
         <translation>Из&amp;менения</translation>
+    </message>
+    <message>
+        <source>&amp;Maintenance</source>
+        <translation>О&amp;бслуживание</translation>
+    </message>
+    <message>
+        <source>Check an &amp;upgrade</source>
+        <translation>Проверить &amp;обновление</translation>
+    </message>
+    <message>
+        <source>Check a re&amp;boot</source>
+        <translation>Проверить &amp;перезагрузку</translation>
+    </message>
+    <message>
+        <source>Export the certificate ca&amp;lendar…</source>
+        <translation>Экспорт &amp;календаря сертификатов…</translation>
+    </message>
+    <message>
+        <source>&amp;Schedule checks…</source>
+        <translation>&amp;Расписание проверок…</translation>
     </message>
 </context>
 <context>

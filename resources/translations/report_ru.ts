@@ -924,10 +924,6 @@
         <translation>Уже собранные данные сохранены. Проверьте процессор, память и диски в консоли узла и повторите диагностику.</translation>
     </message>
     <message>
-        <source>To wait longer for a slow node, use gordianctl --connect-timeout 60, or ConnectTimeout 60 in the SSH config.</source>
-        <translation>Чтобы ждать медленный узел дольше, укажите gordianctl --connect-timeout 60 или ConnectTimeout 60 в конфигурации SSH.</translation>
-    </message>
-    <message>
         <source>Output from %1 exceeded the size limit</source>
         <translation>Вывод с %1 превысил лимит размера</translation>
     </message>
@@ -2189,14 +2185,6 @@
         <translation>Отчёт анонимизирован. Заменены псевдонимами, в том числе в командах: %1. Имена подов, пространств имён, образов и файлов не изменены. Таблица замен есть у автора отчёта.</translation>
     </message>
     <message>
-        <source>These names are common words and were not replaced: %1.</source>
-        <translation>Эти имена совпадают с обычными словами и не заменены: %1.</translation>
-    </message>
-    <message>
-        <source>Anonymization changed the diagnosis. Review the report before sharing it.</source>
-        <translation>Анонимизация изменила результат диагностики. Проверьте отчёт перед отправкой.</translation>
-    </message>
-    <message>
         <source>Another cause</source>
         <translation>Ещё одна причина</translation>
     </message>
@@ -3227,6 +3215,42 @@
     <message>
         <source>Fix rolled back: %1</source>
         <translation>Исправление отменено: %1</translation>
+    </message>
+    <message>
+        <source>To wait longer for a slow node, set ConnectTimeout=60 in the ssh command or the SSH config (--connect-timeout 60 in gordianctl).</source>
+        <translation>Чтобы дольше ждать медленный узел, задайте ConnectTimeout=60 в команде ssh или в конфигурации SSH (--connect-timeout 60 в gordianctl).</translation>
+    </message>
+    <message>
+        <source>Operator&apos;s notes</source>
+        <translation>Заметки оператора</translation>
+    </message>
+    <message>
+        <source>At least %1, from %2 until the fix was verified</source>
+        <translation>Не менее %1: с %2 до проверки исправления</translation>
+    </message>
+    <message>
+        <source>At least %1, from %2. The end is not confirmed.</source>
+        <translation>Не менее %1, начиная с %2. Окончание не подтверждено.</translation>
+    </message>
+    <message>
+        <source>Dependencies during the failure (less affected nodes left out: %1)</source>
+        <translation>Зависимости во время сбоя (не показано менее затронутых узлов: %1)</translation>
+    </message>
+    <message>
+        <source>Dependencies during the failure</source>
+        <translation>Зависимости во время сбоя</translation>
+    </message>
+    <message>
+        <source>The change behind it</source>
+        <translation>Изменение, вызвавшее сбой</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Длительность</translation>
+    </message>
+    <message>
+        <source>Could not read the API objects</source>
+        <translation>Не удалось прочитать объекты API</translation>
     </message>
 </context>
 </TS>

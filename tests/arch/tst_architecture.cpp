@@ -74,7 +74,7 @@ QSet<QString> screensOf(const QString &screen)
 {
     return screen == QLatin1String("shell")
         ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline overview "
-                    "network assistant workloads changes")
+                    "network assistant workloads changes maintenance")
         : screen == QLatin1String("overview") ? moduleSet("shared graph")
         : screen == QLatin1String("logs")     ? moduleSet("shared evidence")
         : screen == QLatin1String("findings") ? moduleSet("shared graph evidence")

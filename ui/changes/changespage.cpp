@@ -153,6 +153,12 @@ void ChangesPage::refresh()
     applyFilter();
 }
 
+void ChangesPage::showNextBoot()
+{
+    m_tabs->setCurrent(int(ChangeView::NextBoot));
+    applyFilter();
+}
+
 void ChangesPage::select(const QString &id)
 {
     for (std::size_t view = 0; view < m_summaries.size(); ++view) {

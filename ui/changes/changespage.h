@@ -40,6 +40,7 @@ public:
 
     /// By AssessedChange::id, on its tab and without filters. Does nothing if it is not listed.
     void select(const QString &id);
+    void showNextBoot();
 
 signals:
     void fixRequested(const QString &cause, const QString &node);

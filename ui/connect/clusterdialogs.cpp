@@ -128,6 +128,14 @@ void ClusterDialogs::silence(const SavedCluster &cluster)
     });
 }
 
+Result<void> ClusterDialogs::unsilence(const SavedCluster &cluster, const QString &finding)
+{
+    const auto change = [&](SavedCluster &stored) {
+        stored.schedule.silences.removeIf([&](const Silence &each) { return each.finding == finding; });
+    };
+    return m_store.update(cluster.id, change).map([](const SavedCluster &) {});
+}
+
 QDialog *ClusterDialogs::makeDialog(const QString &title) const
 {
     auto *dialog = new QDialog(m_page->window());

@@ -27,6 +27,7 @@ public:
     void remove(const SavedCluster &cluster);
     void schedule(const SavedCluster &cluster);
     void silence(const SavedCluster &cluster); ///< a finding of its latest check
+    Result<void> unsilence(const SavedCluster &cluster, const QString &finding);
     void showHistory(const SavedCluster &cluster);
 
 private:

@@ -38,6 +38,8 @@ ClustersPanel::ClustersPanel(ClusterChecker &checker, ClusterDialogs &dialogs, c
     addRowAction(Qt::Key_Space, [this](const SavedCluster &cluster) {
         m_checker.check({cluster.id}, networkTestsEnabled());
     });
+    addRowAction(Qt::SHIFT | Qt::Key_Return,
+                 [this](const SavedCluster &cluster) { emit maintenanceRequested(cluster); });
     addRowAction(Qt::CTRL | Qt::Key_H,
                  [this](const SavedCluster &cluster) { m_dialogs.showHistory(cluster); });
     addRowAction(Qt::CTRL | Qt::Key_J, [this](const SavedCluster &cluster) { m_dialogs.schedule(cluster); });
@@ -139,9 +141,9 @@ void ClustersPanel::refresh()
     const QSignalBlocker keepScrollPosition(m_table);
     m_table->setRows(rows);
     m_table->setVisible(!isEmpty());
-    const QStringList commands{tr("&Diagnose"),  tr("&Check in the background"), tr("&History"),
-                               tr("&Schedule…"), tr("S&ilence a finding…"),      tr("Re&name…"),
-                               tr("&Remove…")};
+    const QStringList commands{
+        tr("&Diagnose"),  tr("&Check in the background"), tr("&Maintenance"), tr("&History"),
+        tr("&Schedule…"), tr("S&ilence a finding…"),      tr("Re&name…"),     tr("&Remove…")};
     for (qsizetype at = 0; at < commands.size(); ++at) {
         m_table->actions().at(at)->setText(commands.at(at));
     }

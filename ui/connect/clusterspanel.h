@@ -30,6 +30,7 @@ public:
 
 signals:
     void openRequested(const gordian::SavedCluster &cluster);
+    void maintenanceRequested(const gordian::SavedCluster &cluster);
     void rowFocused(const QPoint &center);
     void reloaded();
     void problemFound(const gordian::ui::LiveText &text);

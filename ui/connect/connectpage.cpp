@@ -27,7 +27,7 @@
 #include "shared/summary.h"
 
 #include "demo/demonode.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
 #include "session/clusters/clusterchecker.h"
@@ -192,6 +192,10 @@ void ConnectPage::reveal(QWidget *panel)
 void ConnectPage::connectClusters()
 {
     connect(m_clusters, &ClustersPanel::openRequested, this, &ConnectPage::openCluster);
+    connect(m_clusters, &ClustersPanel::maintenanceRequested, this, [this](const SavedCluster &saved) {
+        emit maintenanceRequested();
+        openCluster(saved);
+    });
     connect(m_clusters, &ClustersPanel::rowFocused, this, [this](const QPoint &center) {
         m_scroll->ensureVisible(0, m_clusters->mapTo(m_scroll->widget(), center).y());
     });
@@ -232,7 +236,7 @@ void ConnectPage::connectPanels()
                 // An unrelated host must not end up in a demo, or in the history of the saved cluster that is
                 // open.
                 const Case &open = m_investigation.currentCase();
-                const bool isClosedSet = !m_tracker->name().isEmpty() || isHealthyDemo(open)
+                const bool isClosedSet = !m_tracker->name().isEmpty() || isRecordedDemo(open)
                     || std::ranges::any_of(open.nodes, isDemo, &NodeRecord::node);
                 if (isClosedSet && intent != AddNodesPanel::Intent::Extend && !replaceCase({})) {
                     return;
@@ -246,7 +250,9 @@ void ConnectPage::connectPanels()
     connect(m_add, &AddNodesPanel::scriptRequested, this, &ConnectPage::scriptRequested);
     connect(m_recent, &RecentPanel::fileChosen, this, &ConnectPage::openFileRequested);
     connect(m_other, &OtherSourcesPanel::demoRequested, this, &ConnectPage::demoRequested);
-    connect(m_other, &OtherSourcesPanel::healthyDemoRequested, this, &ConnectPage::healthyDemoRequested);
+    connect(m_other, &OtherSourcesPanel::demoCaseRequested, this, &ConnectPage::openFileRequested);
+    connect(m_other, &OtherSourcesPanel::maintenanceMenuRequested, this,
+            &ConnectPage::maintenanceMenuRequested);
     connect(m_other, &OtherSourcesPanel::pasteRequested, this, &ConnectPage::showPaste);
     connect(m_recent, &RecentPanel::connectionSelected, this, &ConnectPage::addLines);
     connect(m_paste, &PastePanel::cancelled, this, [this] {

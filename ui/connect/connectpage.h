@@ -49,6 +49,7 @@ public:
     /// Called before another cluster replaces the open case.
     void setGuard(std::function<bool()> mayReplace) { m_mayReplace = std::move(mayReplace); }
     ClusterTracker &cluster() const { return *m_tracker; }
+    ClusterDialogs &clusterDialogs() const { return *m_dialogs; }
 
     /// Collects again from nodes with non-root accounts; prompts for the sudo password here.
     void collectWithSudo();
@@ -80,7 +81,8 @@ signals:
     void textPasted(const QString &text);
     void contextChosen(const QString &context);
     void demoRequested();
-    void healthyDemoRequested();
+    void maintenanceMenuRequested(const QPoint &position); ///< global
+    void maintenanceRequested(); ///< for the saved cluster that is collected next
     void problemFound(const gordian::ui::LiveText &text);
     void noticePosted(const gordian::ui::LiveText &text);
 

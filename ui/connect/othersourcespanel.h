@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Alternatives to logging in: open a file, paste text, try the demo. Owned by the
-// Connect page; GUI thread.
+// Alternatives to logging in: open a file, paste text, try a demo; and the way to maintenance. Owned by
+// the Connect page; GUI thread.
 
 #include <QWidget>
 
@@ -21,7 +21,8 @@ signals:
     void openRequested();
     void pasteRequested();
     void demoRequested();
-    void healthyDemoRequested();
+    void demoCaseRequested(const QString &path);
+    void maintenanceMenuRequested(const QPoint &position); ///< global
 
 private:
     void retranslate();
@@ -30,6 +31,7 @@ private:
 
     ChoiceCard *m_paste;
     ChoiceCard *m_open;
+    ChoiceCard *m_maintenance;
     ChoiceCard *m_demo;
 };
 

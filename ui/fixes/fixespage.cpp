@@ -115,19 +115,30 @@ void FixesPage::buildUi()
     outer->addWidget(m_stack, 1);
     auto *rollback = new RollbackBar(*m_presenter, this);
     connect(&m_investigation, &Investigation::nodesChanged, rollback, &RollbackBar::refresh);
-    connect(rollback, &RollbackBar::recoveryRequested, this, &FixesPage::chooseRecovery);
+    connect(rollback, &RollbackBar::recoveryRequested, this, &FixesPage::chooseRecoveryForCause);
     outer->addWidget(rollback);
 }
 
-void FixesPage::chooseRecovery()
+void FixesPage::chooseRecoveryForCause()
 {
-    auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), this);
-    if (const CauseVerdict *cause = chosen()) {
-        dialog->select(cause->recovery, cause->recoveryOptions);
+    const CauseVerdict cause = chosen() ? *chosen() : CauseVerdict();
+    chooseRecovery(cause.recovery, cause.recoveryOptions);
+}
+
+void FixesPage::chooseRecovery(const QString &id, const QVector<FixOption> &known)
+{
+    if (m_presenter->isBusy()) {
+        emit fixRunResumed();
+        return;
     }
+    auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), window());
+    dialog->select(id, known);
+    connect(&m_investigation, &Investigation::caseReplaced, dialog, &QDialog::reject);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &QDialog::accepted, this,
-            [this, dialog] { m_presenter->previewRecovery(dialog->rule(), dialog->answers()); });
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        m_presenter->previewRecovery(dialog->rule(), dialog->answers());
+        emit fixRunResumed();
+    });
     dialog->open();
 }
 
@@ -335,7 +346,7 @@ void FixesPage::showSelected()
     m_why->setText(safeText(cause->why.in(language)));
     m_why->setVisible(!m_why->text().isEmpty());
     const CauseVerdict shown = withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases());
-    m_sidebar->setCause(shown, language, hasLiveNode(m_investigation.currentCase()));
+    m_sidebar->setCause(shown, hasLiveNode(m_investigation.currentCase()));
     showSteps(shown);
 }
 
@@ -371,7 +382,7 @@ void FixesPage::showFixes(const CauseVerdict &cause)
         rule && cause.isRecoveryNext) {
         Fix summary = summaryOf(*rule);
         summary.node = cause.node;
-        connect(addCard(summary), &FixCard::previewRequested, this, &FixesPage::chooseRecovery);
+        connect(addCard(summary), &FixCard::previewRequested, this, &FixesPage::chooseRecoveryForCause);
     }
     for (const Fix &fix : cause.fixes) {
         connect(addCard(fix), &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
@@ -396,10 +407,10 @@ void FixesPage::retranslate()
 {
     m_causes->setTitle(tr("Causes"));
     m_plan->setAccessibleName(tr("Steps"));
-    m_notes->setAccessibleName(tr("Risks"));
+    m_notes->setAccessibleName(tr("About these steps"));
     m_list->setAccessibleName(tr("Causes"));
     m_unfinished->refresh();
-    m_sidebar->setCause({}, m_language.code(), true); // it needs its labels even without a cause
+    m_sidebar->setCause({}, true); // it needs its labels even without a cause
     m_guess->setText(tr("Possible cause only. Confirm it before making changes."));
     m_nodes->setAccessibleName(tr("Target node"));
     m_copy->setText(tr("Copy all as &Markdown"));

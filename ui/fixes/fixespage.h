@@ -48,6 +48,8 @@ public:
 
     /// For a cause not in the list.
     void previewFixRun(const CauseVerdict &cause, const Fix &fix);
+    /// Asks for the options, starting with the `known` ones, and then previews it. Works from any page.
+    void chooseRecovery(const QString &id, const QVector<FixOption> &known);
 
 public slots:
     void showCause(const QString &cause, const QString &node);
@@ -81,7 +83,7 @@ private:
     void showSteps(const CauseVerdict &cause);
     void showFixes(const CauseVerdict &cause);
     void showFixRun();
-    void chooseRecovery();
+    void chooseRecoveryForCause();
     void preview(const QString &fix);
     void addStepActions(QMenu &menu, const CauseVerdict &cause);
     const CauseVerdict *chosen() const;

@@ -3,12 +3,13 @@
 
 #include "fixes/optionfields.h"
 
+#include "core/fixing/recovery.h"
 #include "fix/answers.h"
+#include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
@@ -57,12 +58,12 @@ QWidget *OptionFields::makeField(const FixOption &option)
     }
     column->addWidget(text);
     text->setVisible(option.candidates.isEmpty() || !option.pattern.isEmpty());
-    if (option.isFile) {
+    if (option.isFile || option.id == kDownloadOption) {
         auto *browse = new QPushButton(tr("&Browse…"), field);
-        connect(browse, &QPushButton::clicked, text, [this, text] {
-            if (const QString path = QFileDialog::getOpenFileName(this); !path.isEmpty()) {
-                text->setText(path);
-            }
+        connect(browse, &QPushButton::clicked, text, [text, isSource = option.isFile] {
+            const auto use = [text](const QString &path) { text->setText(path); };
+            isSource ? chooseFile(text, text->accessibleName(), {}, use)
+                     : chooseTarget(text, text->accessibleName(), QStringLiteral("etcd.db"), {}, use);
         });
         column->addWidget(browse, 0, Qt::AlignLeft);
     }

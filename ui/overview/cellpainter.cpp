@@ -133,7 +133,8 @@ void CellPainter::paintSpan(QPainter &painter, QRect box, const TableSpan &span)
         break;
     case TableSpan::Style::Meter:
         paintBar(painter, box, indent - kSpaceSm, 4, m_colors.divider);
-        paintBar(painter, box, (indent - kSpaceSm) * std::min(span.share, 1.0), 4, m_colors.accent);
+        paintBar(painter, box, (indent - kSpaceSm) * std::min(span.share, 1.0), 4,
+                 span.health == Health::Healthy ? m_colors.accent : m_colors.iconOf(span.health));
         break;
     case TableSpan::Style::Bar: {
         const int length = std::max(6, axisPosition(box, span.share) - box.left());

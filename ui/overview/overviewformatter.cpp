@@ -19,10 +19,14 @@ TableCell textCell(const QString &text, Style style = Style::Plain)
     return text.isEmpty() ? TableCell() : TableCell{TableSpan{text, style}};
 }
 
-TableCell meterCell(std::optional<double> share)
+constexpr double kHighLoad = 1.5; // tasks per CPU
+constexpr double kNearlyFull = 0.85; // where the kubelet starts to delete images
+
+/// Amber from `high` on, as a hint: the checks decide the health of the node.
+TableCell meterCell(std::optional<double> share, double high)
 {
     return share ? TableCell{TableSpan{QStringLiteral("%1%").arg(*share * 100, 0, 'f', 0), Style::Meter,
-                                       Health::Healthy, *share}}
+                                       *share < high ? Health::Healthy : Health::Degraded, *share}}
                  : TableCell();
 }
 
@@ -111,9 +115,9 @@ TableContent OverviewFormatter::nodes() const
                      textCell(node.role == NodeRole::Unknown ? QString() : m_phrases.role(node.role)),
                      textCell(node.address, Style::Code),
                      textCell(version.isEmpty() ? node.version : QString()),
-                     meterCell(node.load),
-                     meterCell(node.memory),
-                     meterCell(node.disk),
+                     meterCell(node.load, kHighLoad),
+                     meterCell(node.memory, kNearlyFull),
+                     meterCell(node.disk, kNearlyFull),
                      textCell(node.pods ? m_phrases.number(*node.pods) : QString()),
                      textCell(node.uptimeSeconds ? uptime(*node.uptimeSeconds) : QString())};
     }

@@ -10,9 +10,7 @@
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
-#include <QMenu>
 #include <QPushButton>
-#include <QVersionNumber>
 
 namespace gordian::ui {
 
@@ -22,7 +20,6 @@ OverviewHeader::OverviewHeader(QWidget *parent)
       m_headline(new TextLabel(FontRole::Display, this)),
       m_summary(makeMutedLabel(FontRole::Body, this)),
       m_demo(new Pill(this)),
-      m_preflight(new QPushButton(this)),
       m_export(new QPushButton(this)),
       m_strip(new ComponentStrip(ComponentStrip::Size::Full, this))
 {
@@ -30,9 +27,6 @@ OverviewHeader::OverviewHeader(QWidget *parent)
     m_headline->setObjectName(QStringLiteral("overviewHeadline"));
     m_summary->setObjectName(QStringLiteral("overviewSummary"));
     m_demo->setObjectName(QStringLiteral("overviewDemo"));
-    m_preflight->setObjectName(QStringLiteral("overviewPreflight"));
-    m_preflight->setMenu(new QMenu(m_preflight));
-    useIcon(m_preflight, QStringLiteral("check"));
     m_export->setObjectName(QStringLiteral("overviewExport"));
     useIcon(m_export, QStringLiteral("export"));
 
@@ -43,7 +37,6 @@ OverviewHeader::OverviewHeader(QWidget *parent)
     row->addWidget(m_badge);
     row->addLayout(texts, 1);
     row->addWidget(m_demo, 0, Qt::AlignVCenter);
-    row->addWidget(m_preflight);
     row->addWidget(m_export);
     body()->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     body()->setSpacing(kSpaceLg);
@@ -71,34 +64,6 @@ void OverviewHeader::setContent(const Narrative &narrative, const QVector<Compon
     m_export->setVisible(narrative.situation != Situation::NothingCollected);
     m_strip->setCards(cards, unlinkedCards);
     m_strip->setVisible(!cards.isEmpty());
-}
-
-void OverviewHeader::setPreflightChoices(const ClusterOverview &overview, bool canCollect)
-{
-    setTextAndName(m_preflight, tr("Preflight check"));
-    m_preflight->setVisible(canCollect);
-    QMenu *menu = m_preflight->menu();
-    menu->setAccessibleName(m_preflight->text());
-    menu->clear();
-    const auto offer = [&](const QString &text, const PlannedChange &change, const QString &node = {}) {
-        // Queued: the check rebuilds this menu.
-        connect(
-            menu->addAction(safeText(text).replace(u'&', QStringLiteral("&&"))), &QAction::triggered, this,
-            [this, change, node] { emit preflightRequested(change, node); }, Qt::QueuedConnection);
-    };
-    if (const int minor = QVersionNumber::fromString(overview.snapshot.kubernetesVersion).minorVersion();
-        minor > 0 && minor < 999) {
-        const QString next = QStringLiteral("1.%1").arg(minor + 1);
-        const QString same = QStringLiteral("1.%1").arg(minor);
-        offer(tr("Check an upgrade to %1").arg(next), {kUpgrade, next});
-        offer(tr("Check a patch upgrade within %1").arg(same), {kUpgrade, same});
-    }
-    offer(tr("Check certificate expiry"), {kExpiry, {}});
-    menu->addSeparator();
-    offer(tr("Check a reboot of each node"), {kReboot, {}});
-    for (const NodeOverview &node : overview.nodes) {
-        offer(tr("Check a reboot of %1").arg(node.name), {kReboot, {}}, node.id);
-    }
 }
 
 } // namespace gordian::ui

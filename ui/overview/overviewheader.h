@@ -25,20 +25,16 @@ public:
 
     void setContent(const Narrative &narrative, const QVector<ComponentCard> &cards, int unlinkedCards,
                     bool isDemoCase);
-    /// Offers the preflight checks if the nodes can be collected from now.
-    void setPreflightChoices(const ClusterOverview &overview, bool canCollect);
 
 signals:
     void componentRequested(const QString &node, const QString &component);
     void exportRequested();
-    void preflightRequested(const gordian::PlannedChange &change, const QString &node);
 
 private:
     HealthBadge *m_badge;
     TextLabel *m_headline;
     TextLabel *m_summary;
     Pill *m_demo;
-    QPushButton *m_preflight;
     QPushButton *m_export;
     ComponentStrip *m_strip;
 };

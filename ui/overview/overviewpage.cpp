@@ -4,14 +4,11 @@
 #include "overview/overviewpage.h"
 
 #include "demo/demonode.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "overview/overviewformatter.h"
 #include "overview/overviewheader.h"
-#include "overview/preflightpanel.h"
 #include "overview/tablepanel.h"
-#include "report/formats/calendar.h"
 #include "session/investigation.h"
-#include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/onworker.h"
@@ -35,8 +32,6 @@ struct PageContent {
     QVector<ComponentCard> cards;
     int unlinkedCards = 0;
     bool isDemo = false;
-    bool canCollect = false;
-    PreflightSummary preflight;
 };
 
 /// Makes the member table and the summary card agree: members take the state of their cards, and those on
@@ -116,14 +111,7 @@ PageContent pageContentOf(const ReportInput &input, const Phrases &phrases, bool
     const QStringList extra = worstUnlisted(cards, content.overview.components);
     content.unlinkedCards = int(extra.size());
     content.cards = summaryCards(cards, extra + content.overview.components, phrases);
-    content.isDemo = isHealthyDemo(source) || isDemo(source.nodes.value(0).node);
-    content.canCollect = !content.isDemo && !isInProgress
-        && std::ranges::any_of(source.nodes,
-                               [](const NodeRecord &each) { return each.node.via != Via::Offline; });
-    if (const auto &preflight = input.diagnosis.preflight; preflight && !isInProgress) {
-        content.preflight = summarizePreflight(*preflight, CaseFormatter(input, phrases));
-        content.narrative.headline = content.preflight.headline;
-    }
+    content.isDemo = isRecordedDemo(source) || isDemo(source.nodes.value(0).node);
     return content;
 }
 
@@ -136,7 +124,6 @@ OverviewPage::OverviewPage(Investigation &investigation, Language &language, QWi
       m_content(new QWidget(viewport())),
       m_grid(new QGridLayout(m_content)),
       m_header(new OverviewHeader(m_content)),
-      m_preflight(new PreflightPanel(m_content)),
       m_nodes(addPanel(QStringLiteral("overviewNodes"), 10)),
       m_datastore(addPanel(QStringLiteral("overviewDatastore"), 7)),
       m_certificates(addPanel(QStringLiteral("overviewCertificates"), 8)),
@@ -150,20 +137,16 @@ OverviewPage::OverviewPage(Investigation &investigation, Language &language, QWi
     m_grid->setSpacing(kSpaceSm);
     addQuota();
     addDriftControls();
-    m_calendar = new QPushButton;
-    m_calendar->setObjectName(QStringLiteral("exportCalendar"));
-    makeFlush(m_calendar);
-    m_certificates->addTool(m_calendar);
-    setTabOrder(m_datastore->table(), m_calendar);
+    m_snapshots = addMaintenanceLink(m_datastore);
+    m_renewal = addMaintenanceLink(m_certificates);
+    setTabOrder(m_nodes->table(), m_snapshots);
+    setTabOrder(m_datastore->table(), m_renewal);
     arrange();
     setWidget(m_content);
     m_content->setAutoFillBackground(false);
     m_content->hide();
 
     connect(m_header, &OverviewHeader::componentRequested, this, &OverviewPage::componentRequested);
-    connect(m_calendar, &QPushButton::clicked, this, &OverviewPage::exportCalendar);
-    connect(m_preflight, &PreflightPanel::evidenceRequested, this, &OverviewPage::evidenceRequested);
-    connect(m_header, &OverviewHeader::preflightRequested, this, &OverviewPage::preflightRequested);
     connect(m_header, &OverviewHeader::exportRequested, this, &OverviewPage::exportRequested);
     connect(&investigation, &Investigation::caseReplaced, m_content, &QWidget::hide);
     connect(&investigation, &Investigation::caseReplaced, this, &OverviewPage::invalidate);
@@ -233,18 +216,13 @@ void OverviewPage::addDriftControls()
     });
 }
 
-void OverviewPage::exportCalendar()
+QPushButton *OverviewPage::addMaintenanceLink(TablePanel *panel)
 {
-    chooseTarget(this, m_calendar->text(), QStringLiteral("certificates.ics"),
-                 QStringLiteral("iCalendar (*.ics)"), [this](const QString &path) {
-                     const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
-                                             m_investigation.knowledge()};
-                     if (const auto written =
-                             writeFile(path, renderCalendar(input, {m_language.phrases().language()}));
-                         !written) {
-                         emit failed(written.error());
-                     }
-                 });
+    auto *link = new QPushButton;
+    makeFlush(link);
+    panel->addTool(link);
+    connect(link, &QPushButton::clicked, this, &OverviewPage::maintenanceRequested);
+    return link;
 }
 
 void OverviewPage::arrange()
@@ -258,9 +236,7 @@ void OverviewPage::arrange()
     m_grid->setColumnMinimumWidth(1, columns == 1 ? 0 : right);
     m_grid->removeWidget(m_header);
     m_grid->addWidget(m_header, 0, 0, 1, columns);
-    m_grid->removeWidget(m_preflight);
-    m_grid->addWidget(m_preflight, 1, 0, 1, columns);
-    int position = 2 * columns;
+    int position = columns;
     for (TablePanel *panel : {m_nodes, m_datastore, m_certificates, m_drift}) {
         m_grid->removeWidget(panel);
         m_grid->addWidget(panel, position / columns, position % columns);
@@ -268,7 +244,7 @@ void OverviewPage::arrange()
     }
     m_grid->setColumnStretch(0, 9);
     m_grid->setColumnStretch(1, columns == 1 ? 0 : 5);
-    m_grid->setRowStretch(3, 1);
+    m_grid->setRowStretch(2, 1);
 }
 
 void OverviewPage::resizeEvent(QResizeEvent *event)
@@ -311,8 +287,6 @@ void OverviewPage::compute()
         if (content.caseId == m_investigation.currentCase().id) {
             m_overview = content.overview;
             m_header->setContent(content.narrative, content.cards, content.unlinkedCards, content.isDemo);
-            m_header->setPreflightChoices(m_overview, content.canCollect);
-            m_preflight->setContent(content.preflight, m_language.phrases());
             showTables();
             m_content->show();
             arrange();
@@ -330,8 +304,10 @@ void OverviewPage::showTables()
     m_nodes->setContent(formatter.nodes());
     m_datastore->setContent(formatter.datastore());
     m_certificates->setContent(formatter.certificates());
-    setTextAndName(m_calendar, tr("Export calendar"));
-    m_calendar->setVisible(!m_overview.certificates.isEmpty());
+    setTextAndName(m_snapshots, tr("Snapshots"));
+    m_snapshots->setVisible(!m_overview.datastore.members.isEmpty());
+    setTextAndName(m_renewal, tr("Renewal"));
+    m_renewal->setVisible(!m_overview.certificates.isEmpty());
     const DatastoreMember fullest = m_overview.datastore.fullest.value_or(DatastoreMember());
     m_quotaFooter->setVisible(fullest.bytes && fullest.quota);
     if (fullest.bytes && fullest.quota) {

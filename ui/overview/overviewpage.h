@@ -6,7 +6,6 @@
 // on a worker, and only while it is visible. Owned by the main window; GUI thread; the investigation and the
 // language outlive it.
 
-#include "core/result.h"
 #include "overview/overview.h"
 
 #include <QScrollArea>
@@ -23,7 +22,6 @@ namespace gordian::ui {
 
 class Language;
 class OverviewHeader;
-class PreflightPanel;
 class SegmentedControl;
 class TablePanel;
 class TextLabel;
@@ -42,8 +40,7 @@ signals:
     void componentRequested(const QString &node, const QString &component); ///< no component: the node
     void evidenceRequested(const gordian::SourceRef &source);
     void exportRequested();
-    void preflightRequested(const gordian::PlannedChange &change, const QString &node);
-    void failed(const gordian::Error &error);
+    void maintenanceRequested();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -51,9 +48,9 @@ protected:
 
 private:
     TablePanel *addPanel(const QString &name, int visibleRows);
+    QPushButton *addMaintenanceLink(TablePanel *panel);
     void addQuota();
     void addDriftControls();
-    void exportCalendar();
     void arrange();
     void invalidate();
     void compute();
@@ -65,12 +62,12 @@ private:
     QWidget *m_content;
     QGridLayout *m_grid;
     OverviewHeader *m_header;
-    PreflightPanel *m_preflight;
     TablePanel *m_nodes;
     TablePanel *m_datastore;
     TablePanel *m_certificates;
     TablePanel *m_drift;
-    QPushButton *m_calendar = nullptr;
+    QPushButton *m_snapshots = nullptr;
+    QPushButton *m_renewal = nullptr;
     QWidget *m_quotaFooter = nullptr;
     TextLabel *m_size = nullptr;
     TextLabel *m_quota = nullptr;

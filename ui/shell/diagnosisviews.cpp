@@ -7,6 +7,7 @@
 #include "findings/findingspage.h"
 #include "findings/findingsview.h"
 #include "logs/logspage.h"
+#include "maintenance/maintenancepage.h"
 #include "network/networkpage.h"
 #include "overview/overviewpage.h"
 #include "shared/emptystate.h"
@@ -38,18 +39,25 @@ DiagnosisViews::DiagnosisViews(Investigation &investigation, ClusterTracker &tra
       m_empty(new EmptyState(QStringLiteral("findings"), m_stack)),
       m_connect(m_empty->addButton()),
       m_demo(m_empty->addButton()),
-      m_findings(new FindingsPage(investigation, language, m_stack))
+      m_findings(new FindingsPage(investigation, language, m_stack)),
+      m_maintenance(new MaintenancePage(investigation, tracker, language, m_stack))
 {
     m_empty->setObjectName(QStringLiteral("noFindings"));
     m_empty->hide();
     m_findings->setProperty("firstFocus", true);
     m_findings->hide();
+    m_maintenance->setProperty("firstFocus", true);
+    m_maintenance->hide();
+    connect(m_maintenance, &MaintenancePage::exportRequested, this,
+            [this] { emit pageRequested(Page::Report); });
     auto *column = columnLayout(this, kSpaceSm);
     column->addWidget(m_discovered);
     column->addWidget(m_stack, 1);
     connect(m_connect, &QPushButton::clicked, this, [this] { emit pageRequested(Page::Connect); });
     connect(m_demo, &QPushButton::clicked, this, &DiagnosisViews::demoRequested);
     connect(m_findings->view(), &FindingsView::runbookRequested, this, &DiagnosisViews::showRunbook);
+    connect(m_findings->view(), &FindingsView::networkRequested, this,
+            [this] { emit pageRequested(Page::Network); });
     connect(m_findings->view(), &FindingsView::changeRequested, this, [this](const QString &id) {
         emit pageRequested(Page::Changes);
         changes()->select(id);
@@ -88,6 +96,8 @@ QWidget *DiagnosisViews::currentView()
         return workloads();
     case Page::Changes:
         return changes();
+    case Page::Maintenance:
+        return m_maintenance;
     default:
         return m_findings;
     }
@@ -103,8 +113,8 @@ OverviewPage *DiagnosisViews::overview()
         compare();
         connect(m_overview, &OverviewPage::componentRequested, this, &DiagnosisViews::showComponent);
         connect(m_overview, &OverviewPage::evidenceRequested, this, &DiagnosisViews::showSource);
-        connect(m_overview, &OverviewPage::preflightRequested, this, &DiagnosisViews::preflightRequested);
-        connect(m_overview, &OverviewPage::failed, this, &DiagnosisViews::failed);
+        connect(m_overview, &OverviewPage::maintenanceRequested, this,
+                [this] { emit pageRequested(Page::Maintenance); });
         connect(m_overview, &OverviewPage::exportRequested, this,
                 [this] { emit pageRequested(Page::Report); });
     }
@@ -173,7 +183,7 @@ bool DiagnosisViews::isSettled() const
 {
     const auto isDone = [](const auto *view) { return !view || view->isHidden() || view->isSettled(); };
     return isDone(m_findings) && isDone(m_overview) && isDone(m_network) && isDone(m_timeline)
-        && isDone(m_logs) && isDone(m_workloads);
+        && isDone(m_logs) && isDone(m_workloads) && isDone(m_maintenance);
 }
 
 void DiagnosisViews::showComponent(const QString &node, const QString &component)
@@ -192,6 +202,12 @@ void DiagnosisViews::showSource(const SourceRef &source)
 {
     logs()->showSource(source);
     emit pageRequested(Page::Logs);
+}
+
+void DiagnosisViews::showNextBoot()
+{
+    emit pageRequested(Page::Changes);
+    changes()->showNextBoot();
 }
 
 void DiagnosisViews::showRunbook(const QString &cause)

@@ -6,7 +6,6 @@
 // Creates the views on first use and connects them to each other. Owned by the main window; GUI thread; its
 // arguments outlive it.
 
-#include "core/plannedchange.h"
 #include "core/result.h"
 #include "shell/page.h"
 
@@ -30,6 +29,7 @@ class EvidenceView;
 class FindingsPage;
 class Language;
 class LogsPage;
+class MaintenancePage;
 class NetworkPage;
 class OverviewPage;
 class PageStack;
@@ -44,19 +44,20 @@ public:
                    DiscoveredHosts &found, QWidget *parent);
 
     FindingsPage *findings() const { return m_findings; }
+    MaintenancePage *maintenance() const { return m_maintenance; }
     void setView(Page view);
     bool isSettled() const;
     /// An empty `component` shows the node.
     void showComponent(const QString &node, const QString &component);
     void searchLogs(const QString &text);
     void showSource(const SourceRef &source);
+    void showNextBoot();
     void showRunbook(const QString &cause);
     void focusSearch();
 
 signals:
     void pageRequested(gordian::ui::Page page);
     void demoRequested();
-    void preflightRequested(const gordian::PlannedChange &change, const QString &node);
     void failed(const gordian::Error &error);
     void networkTestsRequested();
     void fixRequested(const QString &cause, const QString &node);
@@ -86,6 +87,7 @@ private:
     QPushButton *m_connect;
     QPushButton *m_demo;
     FindingsPage *m_findings;
+    MaintenancePage *m_maintenance; ///< from the start: it keeps the results of checks
     OverviewPage *m_overview = nullptr;
     NetworkPage *m_network = nullptr;
     TimelinePage *m_timeline = nullptr;

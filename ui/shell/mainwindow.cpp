@@ -4,6 +4,7 @@
 #include "shell/mainwindow.h"
 
 #include "connect/connectpage.h"
+#include "connect/demomenu.h"
 #include "findings/findingspage.h"
 #include "fixes/fixespage.h"
 #include "progress/collectpage.h"
@@ -23,6 +24,7 @@
 #include "shell/help/aboutpanel.h"
 #include "shell/help/causespanel.h"
 #include "shell/help/shortcutspanel.h"
+#include "shell/maintenanceactions.h"
 #include "shell/nodeoperations.h"
 #include "shell/pagenavigator.h"
 #include "shell/pagestack.h"
@@ -31,7 +33,6 @@
 #include "shell/windowkeys.h"
 
 #include "demo/demonode.h"
-#include "demo/healthydemo.h"
 #include "session/clusters/clustertracker.h"
 #include "session/fixing/fixrunner.h"
 #include "shell/assistantwiring.h"
@@ -61,7 +62,8 @@ MainWindow::MainWindow(Investigation &investigation, ClusterChecker &checker, La
       m_pages(new PageStack(this)),
       m_connect(new ConnectPage(investigation, checker, language, this)),
       m_nodeOperations(new NodeOperations(investigation, *m_fixRunner, language, *m_messages,
-                                          [this] { return m_connect->options(); }))
+                                          [this] { return m_connect->options(); })),
+      m_maintenance(new MaintenanceActions(investigation, language, *m_messages, *m_actions, *m_connect))
 {
     setObjectName(QStringLiteral("mainWindow"));
     setWindowIcon(programIcon());
@@ -70,6 +72,7 @@ MainWindow::MainWindow(Investigation &investigation, ClusterChecker &checker, La
     buildUi();
     connectHome();
     connectActions();
+    connectMaintenance();
     m_actions->setLanguages(languagesOf(investigation.knowledge()));
     connectAppearance(*m_actions, theme, language);
     connectOpener();
@@ -111,6 +114,7 @@ void MainWindow::loadPages()
     }
     m_frame->content().insertWidget(0, m_fixes->unfinishedBar());
     m_nodeOperations->serve(*m_findings, *m_fixes);
+    m_maintenance->serve(*m_views, *m_fixes);
     m_nodeOperations->checkOffers(defaultJournalDirectory());
     connect(m_views, &DiagnosisViews::evidenceViewCreated, this,
             [this](EvidenceView *view) { m_nodeOperations->attachEvidenceView(*view); });
@@ -140,7 +144,6 @@ void MainWindow::connectHome()
     connect(m_connect, &ConnectPage::contextChosen, m_opener, &FileOpener::openContext);
     connect(m_connect, &ConnectPage::textPasted, m_opener, &FileOpener::handleText);
     connect(m_connect, &ConnectPage::demoRequested, this, &MainWindow::demoRequested);
-    connect(m_connect, &ConnectPage::healthyDemoRequested, this, [this] { openFiles({healthyDemoCase()}); });
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::showProblem);
     connect(m_connect, &ConnectPage::noticePosted, this,
             [this](const LiveText &text) { m_messages->showMessage(MessageBar::Kind::Notice, text); });
@@ -218,6 +221,9 @@ void MainWindow::connectActions()
     connect(m_actions->causes, &QAction::triggered, this,
             [this] { (new CausesPanel(m_investigation.knowledge(), m_language.code(), this))->show(); });
     connect(m_actions->demo, &QAction::triggered, this, &MainWindow::demoRequested);
+    connect(&m_actions->demos(), &DemoMenu::nodeRequested, this, &MainWindow::demoRequested);
+    connect(&m_actions->demos(), &DemoMenu::caseRequested, this,
+            [this](const QString &path) { openFiles({path}); });
     connect(m_actions->knowledge, &QAction::triggered, this, &MainWindow::knowledgeRequested);
     connect(m_actions->saveLog, &QAction::triggered, m_saver, &FileSaver::chooseLogFile);
     m_actions->saveLog->setVisible(false);
@@ -282,6 +288,7 @@ bool MainWindow::isSettled() const
     case Page::Logs:
     case Page::Workloads:
     case Page::Changes:
+    case Page::Maintenance:
         return m_views->isSettled();
     case Page::Report:
         return m_report->isSettled();
@@ -314,6 +321,29 @@ void MainWindow::collect(const QStringList &nodes)
         m_navigator->start();
     }
     m_investigation.collect(m_connect->options(), nodes);
+}
+
+void MainWindow::collectFor(const CollectOptions &options, Page destination)
+{
+    m_saver->persistCase();
+    goTo(Page::Collect);
+    m_navigator->waitForPrompts();
+    m_investigation.collect(options);
+    m_navigator->setDestination(destination);
+}
+
+void MainWindow::connectMaintenance()
+{
+    connect(m_maintenance, &MaintenanceActions::pageRequested, this, &MainWindow::goTo);
+    connect(m_maintenance, &MaintenanceActions::connectionNeeded, this,
+            [this] { m_navigator->setNextDestination(Page::Maintenance); });
+    connect(m_maintenance, &MaintenanceActions::checkRequested, this,
+            [this](const PlannedChange &change, const QString &node) {
+                CollectOptions options = m_connect->options();
+                options.change = change;
+                options.changeTarget = node;
+                collectFor(options, Page::Maintenance);
+            });
 }
 
 void MainWindow::collectAgain()
@@ -511,19 +541,11 @@ void MainWindow::connectNodeLists()
     connect(m_findings, &FindingsPage::caseExtended, m_saver, &FileSaver::persistCase);
     connect(m_findings, &FindingsPage::diagnoseRequested, this, &MainWindow::collectAgain);
     connect(m_views, &DiagnosisViews::diagnosisRequested, this, &MainWindow::diagnoseNodes);
-    const auto collectFor = [this](const PlannedChange &change, const QString &node) {
+    connect(m_views, &DiagnosisViews::networkTestsRequested, this, [this] {
         CollectOptions options = m_connect->options();
-        options.networkTests |= !change.isValid();
-        options.change = change;
-        options.changeTarget = node;
-        m_saver->persistCase();
-        goTo(Page::Collect);
-        m_navigator->waitForPrompts();
-        m_investigation.collect(options);
-        m_navigator->setDestination(change.isValid() ? Page::Overview : Page::Network);
-    };
-    connect(m_views, &DiagnosisViews::networkTestsRequested, this, [collectFor] { collectFor({}, {}); });
-    connect(m_views, &DiagnosisViews::preflightRequested, this, collectFor);
+        options.networkTests = true;
+        collectFor(options, Page::Network);
+    });
     connect(m_views, &DiagnosisViews::failed, this, [this](const Error &error) {
         m_messages->showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
     });

@@ -16,6 +16,7 @@ class ClusterChecker;
 class Investigation;
 class FixRunner;
 class SessionLog;
+struct CollectOptions;
 } // namespace gordian
 
 namespace gordian::ui {
@@ -32,6 +33,7 @@ class PageStack;
 class PageNavigator;
 class FixesPage;
 class Language;
+class MaintenanceActions;
 class MessageBar;
 class ReportPage;
 class Theme;
@@ -86,6 +88,8 @@ private:
     void connectInvestigation();
     void retranslate();
     void collect(const QStringList &nodes);
+    void collectFor(const CollectOptions &options, Page destination);
+    void connectMaintenance();
     void copyAsMarkdown();
     void newCase();
     bool canCloseCase();
@@ -113,6 +117,7 @@ private:
     FixesPage *m_fixes = nullptr;
     ReportPage *m_report = nullptr;
     NodeOperations *m_nodeOperations;
+    MaintenanceActions *m_maintenance;
 };
 
 } // namespace gordian::ui

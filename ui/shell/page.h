@@ -19,11 +19,12 @@ enum class Page {
     Timeline,
     Logs,
     Workloads,
-    Changes
+    Changes,
+    Maintenance
 };
 
 inline constexpr int kStepCount = 5;
-inline constexpr int kPageCount = 11;
+inline constexpr int kPageCount = 12;
 
 constexpr Page stepOf(Page page)
 {

@@ -21,6 +21,14 @@ PageNavigator::PageNavigator(const Investigation &investigation, const Language 
             &PageNavigator::trackPrompts);
 }
 
+void PageNavigator::start()
+{
+    m_waitsFor = Wait::AllConnected;
+    if (m_nextDestination) {
+        m_destination = std::exchange(m_nextDestination, std::nullopt);
+    }
+}
+
 // Only forward, only from Connect, and only while no prompt is pending.
 void PageNavigator::trackConnections()
 {
@@ -56,7 +64,10 @@ void PageNavigator::trackVerdict()
     if (m_investigation.isBusy()) {
         return;
     }
-    const std::optional<Page> destination = std::exchange(m_destination, std::nullopt);
+    std::optional<Page> destination = std::exchange(m_destination, std::nullopt);
+    if (m_investigation.diagnosis().preflight) {
+        destination = Page::Maintenance;
+    }
     if (m_waitsFor == Wait::Nothing || m_waitsFor == Wait::AllConnected) {
         return;
     }

@@ -22,15 +22,21 @@ public:
     PageNavigator(const Investigation &investigation, const Language &language, QObject *parent);
 
     /// Connect is shown, and nodes are being connected.
-    void start() { m_waitsFor = Wait::AllConnected; }
+    void start();
     /// Another page is shown, and nodes are being connected.
     void waitForPrompts() { m_waitsFor = Wait::Question; }
     /// A case was opened and is being diagnosed.
     void waitForVerdict() { m_waitsFor = Wait::Verdict; }
     /// The page changed.
-    void stop() { m_waitsFor = Wait::Nothing; }
+    void stop()
+    {
+        m_waitsFor = Wait::Nothing;
+        m_nextDestination.reset();
+    }
     /// The page to open after the running collection, whatever its verdict.
     void setDestination(Page page) { m_destination = page; }
+    /// The same for the next collection that starts on Connect, unless the page changes first.
+    void setNextDestination(Page page) { m_nextDestination = page; }
 
 signals:
     void wanted(gordian::ui::Page page);
@@ -46,6 +52,7 @@ private:
     const Language &m_language;
     Wait m_waitsFor = Wait::Nothing;
     std::optional<Page> m_destination;
+    std::optional<Page> m_nextDestination;
 };
 
 } // namespace gordian::ui

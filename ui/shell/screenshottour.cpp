@@ -21,8 +21,10 @@ constexpr int kStallMilliseconds = 30'000;
 
 QString nameOf(Page page)
 {
-    static const char *const names[] = {"connect",  "collect", "diagnosis", "fix",  "report",
-                                        "overview", "network", "timeline",  "logs", "workloads"};
+    static const char *const names[] = {"connect", "collect",   "diagnosis", "fix",
+                                        "report",  "overview",  "network",   "timeline",
+                                        "logs",    "workloads", "changes",   "maintenance"};
+    static_assert(std::size(names) == kPageCount);
     return QLatin1String(names[static_cast<int>(page)]);
 }
 

@@ -3,12 +3,27 @@
 
 #include "shell/windowactions.h"
 
+#include "connect/demomenu.h"
+
 #include <QAction>
 #include <QActionGroup>
 #include <QMainWindow>
 #include <QMenu>
 
 namespace gordian::ui {
+
+namespace {
+
+// The first keys of two: these menus have too many actions for one key each.
+constexpr QKeyCombination kMaintenanceKey = Qt::CTRL | Qt::Key_M;
+constexpr QKeyCombination kDemoKey = Qt::CTRL | Qt::Key_F1;
+
+QKeySequence chord(QKeyCombination first, int second)
+{
+    return {first, QKeyCombination(Qt::Key(second))};
+}
+
+} // namespace
 
 WindowActions::WindowActions(QMainWindow &window)
     : QObject(&window),
@@ -20,6 +35,7 @@ WindowActions::WindowActions(QMainWindow &window)
     buildFile();
     buildEdit();
     buildGo();
+    buildMaintenance();
     buildView();
     buildHelp();
     retranslate();
@@ -74,18 +90,36 @@ void WindowActions::buildEdit()
 void WindowActions::buildGo()
 {
     m_go = m_main->addMenu(QString());
+    const QMap<Page, Qt::Key> letters{
+        {Page::Workloads, Qt::Key_W}, {Page::Changes, Qt::Key_G}, {Page::Maintenance, Qt::Key_T}};
     for (int page = 0; page < kPageCount; ++page) {
         pages.at(size_t(page)) =
             make(m_go,
-                 QKeySequence(Page(page) == Page::Workloads     ? Qt::CTRL | Qt::SHIFT | Qt::Key_W
-                                  : Page(page) == Page::Changes ? Qt::CTRL | Qt::SHIFT | Qt::Key_G
-                                                                : Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
+                 letters.contains(Page(page)) ? Qt::CTRL | Qt::SHIFT | letters.value(Page(page))
+                                              : Qt::CTRL | Qt::Key(Qt::Key_1 + page));
     }
     m_go->insertSeparator(pages.at(kStepCount));
     nodes = make(m_go, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N));
     m_go->addSeparator();
     collectAgain = make(m_go, QKeySequence(Qt::Key_F5));
     stop = make(m_go, QKeySequence(Qt::SHIFT | Qt::Key_F5));
+}
+
+void WindowActions::buildMaintenance()
+{
+    m_maintenance = m_main->addMenu(QString());
+    m_maintenance->setObjectName(QStringLiteral("maintenanceMenu"));
+    checkUpgrade = make(m_maintenance, chord(kMaintenanceKey, Qt::Key_1));
+    checkReboot = make(m_maintenance, chord(kMaintenanceKey, Qt::Key_2));
+    exportCalendar = make(m_maintenance, chord(kMaintenanceKey, Qt::Key_3));
+    schedule = make(m_maintenance, chord(kMaintenanceKey, Qt::Key_4));
+    m_maintenance->addSeparator();
+}
+
+QAction *WindowActions::addRecovery()
+{
+    const int letter = Qt::Key_A + m_recoveryCount++;
+    return make(m_maintenance, letter > Qt::Key_Z ? QKeySequence() : chord(kMaintenanceKey, letter));
 }
 
 void WindowActions::buildView()
@@ -136,6 +170,12 @@ void WindowActions::buildHelp()
     causes = make(m_help, QKeySequence(Qt::Key_F1));
     knowledge = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_K));
     demo = make(m_help, QKeySequence(Qt::SHIFT | Qt::Key_F1));
+    m_demos = new DemoMenu(m_help);
+    m_help->addMenu(m_demos);
+    for (int number = 0; QAction * each : m_demos->actions()) {
+        each->setShortcut(chord(kDemoKey, Qt::Key_1 + number++));
+        m_window.addAction(each);
+    }
     m_help->addSeparator();
     saveLog = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L));
     about = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A));
@@ -172,9 +212,17 @@ void WindowActions::retranslate()
     pages[size_t(Page::Logs)]->setText(tr("&Logs"));
     pages[size_t(Page::Workloads)]->setText(tr("Wor&kloads"));
     pages[size_t(Page::Changes)]->setText(tr("Chan&ges"));
+    pages[size_t(Page::Maintenance)]->setText(tr("&Maintenance"));
     nodes->setText(tr("&Nodes"));
     collectAgain->setText(tr("Check &again"));
     stop->setText(tr("&Stop collecting"));
+    m_maintenance->setTitle(tr("&Maintenance"));
+    m_maintenance->setAccessibleName(m_maintenance->menuAction()->iconText());
+    checkUpgrade->setText(tr("Check an &upgrade"));
+    checkReboot->setText(tr("Check a re&boot"));
+    exportCalendar->setText(tr("Export the certificate ca&lendar…"));
+    schedule->setText(tr("&Schedule checks…"));
+    m_demos->retranslate();
     m_help->setTitle(tr("&Help"));
     shortcuts->setText(tr("&Keyboard shortcuts"));
     causes->setText(tr("Known &causes"));

@@ -19,6 +19,8 @@ class QMenu;
 
 namespace gordian::ui {
 
+class DemoMenu;
+
 class WindowActions : public QObject {
     Q_OBJECT
 
@@ -29,6 +31,10 @@ public:
     void setLanguages(const QStringList &codes);
     QMenu &mainMenu() const { return *m_main; }
     QMenu &viewMenu() const { return *m_view; }
+    QMenu &maintenanceMenu() const { return *m_maintenance; }
+    DemoMenu &demos() const { return *m_demos; }
+    /// At the end of the Maintenance menu. The caller sets its text.
+    QAction *addRecovery();
 
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
@@ -36,6 +42,7 @@ public:
     QAction *copyBrief = nullptr, *secondOpinion = nullptr;
     std::array<QAction *, kPageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
+    QAction *checkUpgrade = nullptr, *checkReboot = nullptr, *exportCalendar = nullptr, *schedule = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
     QActionGroup *languages = nullptr; ///< an action's data is its code
     QAction *zoomIn = nullptr, *zoomOut = nullptr, *zoomReset = nullptr, *fullScreen = nullptr;
@@ -48,6 +55,7 @@ private:
     void buildFile();
     void buildEdit();
     void buildGo();
+    void buildMaintenance();
     void buildView();
     void buildHelp();
     void retranslateView();
@@ -55,7 +63,9 @@ private:
     QMainWindow &m_window;
     QMenu *m_main;
     QMenu *m_file = nullptr, *m_edit = nullptr, *m_go = nullptr, *m_view = nullptr, *m_theme = nullptr,
-          *m_language = nullptr, *m_help = nullptr;
+          *m_language = nullptr, *m_help = nullptr, *m_maintenance = nullptr;
+    DemoMenu *m_demos = nullptr;
+    int m_recoveryCount = 0;
 };
 
 } // namespace gordian::ui

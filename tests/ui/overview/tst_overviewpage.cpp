@@ -4,7 +4,7 @@
 // The Overview page on the demo cases. GORDIAN_SCREENSHOTS=DIRECTORY saves what the tests see.
 
 #include "casefile/casestore.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "graph/componentstrip.h"
 #include "overview/overviewpage.h"
 #include "overview/overviewtable.h"
@@ -42,7 +42,6 @@ private slots:
     void partlyCheckedCluster();
     void rowsOpenByKeyboardAndMouse();
     void driftViews();
-    void preflightCheck();
     void fitsInRussian();
     void manyNodesScrollInTheirTable();
     void hiddenPageDoesNoWork();
@@ -185,26 +184,6 @@ void TestOverviewPage::rowsOpenByKeyboardAndMouse()
     const auto source = evidence.first().first().value<SourceRef>();
     QCOMPARE(m_healthy.artifact(source.node, source.probe)->lines(source.firstLine, source.lastLine).join(),
              QByteArray("containerLogMaxSize: 50Mi"));
-}
-
-void TestOverviewPage::preflightCheck()
-{
-    Case checked = CaseStore::read(inSources("tests/data/preflight/upgrade.json")).value();
-    checked.nodes.first().change.version = checked.nodes.last().change.version = u"1.35"_s;
-    QVERIFY(open(checked));
-    QTRY_VERIFY(m_page->verticalScrollBar()->maximum() > 0); // the list is not squeezed into the window
-    screenshot(u"preflight"_s);
-    QCOMPARE(m_page->findChild<QLabel *>(u"overviewHeadline"_s)->text(),
-             u"No-go: upgrade to Kubernetes 1.35"_s);
-    const QSignalSpy opened(m_page.get(), &OverviewPage::evidenceRequested);
-    click(u"preflightEvidence"_s);
-    QCOMPARE(opened.size(), 1);
-    QSignalSpy requested(m_page.get(), &OverviewPage::preflightRequested);
-    m_page->findChild<QMenu *>()->actions().constFirst()->trigger();
-    QVERIFY(requested.wait());
-    QCOMPARE(requested.first().first().value<PlannedChange>().version, u"1.34"_s);
-    QVERIFY(open(m_healthy));
-    QVERIFY(m_page->findChild<QWidget *>(u"preflightPanel"_s)->isHidden());
 }
 
 void TestOverviewPage::driftViews()

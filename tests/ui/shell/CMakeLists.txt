@@ -13,6 +13,7 @@ gordian_add_test(ui tst_frame LINK gordian_test_desk gordian_plugins gordian_cas
 gordian_add_test(ui tst_home LINK gordian_test_desk gordian_plugins gordian_transport COST 400)
 gordian_add_test(ui tst_commands LINK gordian_test_desk gordian_plugins COST 300)
 gordian_add_test(ui tst_help LINK gordian_test_desk gordian_plugins)
+gordian_add_test(ui tst_demos LINK gordian_test_desk gordian_plugins COST 60)
 gordian_add_test(ui tst_situations SOURCES tst_situations.cpp situations.cpp
                  LINK gordian_test_desk gordian_test_fixtures gordian_plugins COST 400)
 gordian_add_test(ui tst_findingspage SOURCES tst_findingspage.cpp situations.cpp

@@ -5,7 +5,7 @@
 // wizard, Collect, menus and shortcuts. GORDIAN_SCREENSHOTS names a directory for screenshots.
 
 #include "casefile/casestore.h"
-#include "demo/healthydemo.h"
+#include "demo/recordeddemos.h"
 #include "progress/collectmodel.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
@@ -375,7 +375,8 @@ void TestFrame::healthyDemoListsItsNodes()
 {
     window().openFiles({healthyDemoCase()});
     SOON(window().page() == Page::Overview && window().isSettled());
-    SAYS(m_harness->find<QWidget>("clusterButton")->accessibleName(), "cp1 and 4 more");
+    SAYS(m_harness->find<QWidget>("clusterButton")->accessibleName(),
+         "Demo recording, kubeadm 1.34.3 · 5 nodes");
     window().goTo(Page::Connect);
     const auto *list = m_harness->find<QListView>("connectNodes");
     QTRY_VERIFY(list->height() >= 5 * list->sizeHintForRow(0)

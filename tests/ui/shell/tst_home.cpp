@@ -160,7 +160,7 @@ void TestHome::demoCardOffersTheHealthyCluster()
 {
     click("demoCard");
     auto *menu = m_harness->find<QMenu>("demoMenu");
-    QTest::keyClick(menu, Qt::Key_Down);
+    QTest::keyClick(menu, Qt::Key_Up);
     QTest::keyClick(menu, Qt::Key_Return);
     EVENTUALLY(window().page() == Page::Overview && m_harness->investigation->currentCase().nodes.size() > 1);
     QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());

@@ -3,15 +3,18 @@
 
 // The whole path through the real window: save a cluster, diagnose, fix, roll back, export. It runs against
 // the demo node, or against the lab node that tests/lab/window names in GORDIAN_LAB_*.
-// GORDIAN_SCREENSHOTS=DIRECTORY saves each stage.
+// The maintenance of a healthy cluster needs the lab. GORDIAN_SCREENSHOTS=DIRECTORY saves each stage.
 
 #include "shared/style/colors.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
 #include "ui/workflow/user.h"
 
+#include <QCryptographicHash>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
+#include <QProcess>
 #include <QTextBlock>
 #include <QTextBrowser>
 
@@ -38,6 +41,7 @@ class TestWorkflow : public QObject {
 private slots:
     void byMouse() { run(User::Input::Mouse); }
     void byKeyboard() { run(User::Input::Keyboard); }
+    void maintenance();
     void cleanup() { m_harness.reset(); }
 
 private:
@@ -48,6 +52,12 @@ private:
     void readPostmortem(const User &user);
     void rollBack(const User &user);
     void exportReport(const User &user);
+    void checkUpgradeAndReboot(const User &user);
+    void takeAndDownloadSnapshot(const User &user);
+    void restoreSnapshot(const User &user);
+    bool chooseFromMenu(const QString &text) const;
+    bool finishRecovery(const User &user) const;
+    bool runsOnLabNode(const QString &command) const;
     bool settles() const;
     bool reportsCause() const;
     QByteArray runtimeConfig() const;
@@ -71,6 +81,101 @@ void TestWorkflow::run(User::Input input)
             (this->*stage)(user);
         }
     }
+}
+
+void TestWorkflow::maintenance()
+{
+    if (m_labRoot.isEmpty()) {
+        QSKIP("It needs a live etcd: run tests/lab/window");
+    }
+    m_harness = std::make_unique<test::UiHarness>();
+    m_harness->window->resize(1440, 900);
+    m_harness->window->show();
+    const User user(*m_harness->window, User::Input::Mouse);
+    QVERIFY(QFile::copy(qEnvironmentVariable("GORDIAN_LAB_KNOWN_HOSTS"), m_harness->knownHosts));
+    checkScreen("home");
+    QVERIFY(user.press("Maintenance") && chooseFromMenu(QStringLiteral("Check an upgrade")));
+    QVERIFY(user.type<QPlainTextEdit>("Nodes, one", qEnvironmentVariable("GORDIAN_LAB_LOGIN")));
+    QVERIFY(user.press("Connect and diagnose"));
+    QVERIFY(user.waitFor("Check: Upgrade check", kTimeout) && settles());
+    for (const auto stage : {&TestWorkflow::checkUpgradeAndReboot, &TestWorkflow::takeAndDownloadSnapshot,
+                             &TestWorkflow::restoreSnapshot}) {
+        if (!QTest::currentTestFailed()) {
+            (this->*stage)(user);
+        }
+    }
+}
+
+bool TestWorkflow::chooseFromMenu(const QString &text) const
+{
+    auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+    for (QAction *action : menu ? menu->actions() : QList<QAction *>()) {
+        if (action->iconText().startsWith(text)) {
+            menu->setActiveAction(action);
+            QTest::keyClick(menu, Qt::Key_Return);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool TestWorkflow::runsOnLabNode(const QString &command) const
+{
+    QStringList login = QProcess::splitCommand(qEnvironmentVariable("GORDIAN_LAB_LOGIN"));
+    const QString program = login.takeFirst();
+    const QStringList options{QStringLiteral("-o"),
+                              QStringLiteral("UserKnownHostsFile=") + m_harness->knownHosts};
+    return QProcess::execute(
+               program, options + login << QStringLiteral("KUBECONFIG=/etc/kubernetes/admin.conf ") + command)
+        == 0;
+}
+
+bool TestWorkflow::finishRecovery(const User &user) const
+{
+    return user.waitFor("Applied and verified", kTimeout) && settles() && user.press("Close")
+        && user.press("Diagnosis") && user.press("Maintenance") && settles();
+}
+
+void TestWorkflow::checkUpgradeAndReboot(const User &user)
+{
+    QVERIFY(user.waitFor("No etcd snapshot found"));
+    checkScreen("maintenance-first");
+    QVERIFY(user.press("Check: Upgrade check") && user.waitFor(".*: upgrade to Kubernetes", kTimeout)
+            && settles());
+    QVERIFY(user.press("Check: Reboot check") && user.waitFor(".*: reboot of", kTimeout) && settles());
+    QVERIFY(user.waitFor(".*: upgrade to Kubernetes"));
+    checkScreen("maintenance-checked");
+}
+
+void TestWorkflow::takeAndDownloadSnapshot(const User &user)
+{
+    QVERIFY(runsOnLabNode(QStringLiteral("kubectl create configmap before")));
+    QVERIFY(user.press("Take snapshot…: etcd snapshots") && user.press("Preview"));
+    QVERIFY(user.press(R"(Apply \d+ step)") && finishRecovery(user));
+    QVERIFY(user.waitFor("The latest snapshot is less than a day old"));
+    checkScreen("maintenance-snapshot");
+    const QString copy = m_harness->directory.filePath(QStringLiteral("etcd.db"));
+    QVERIFY(user.press(R"(\d{4}-.*UTC)") && chooseFromMenu(QStringLiteral("Download")));
+    QVERIFY(user.type<QLineEdit>("New file on this computer", copy) && user.press("Preview"));
+    QVERIFY(user.press(R"(Apply \d+ step)") && finishRecovery(user));
+    const QByteArray bytes = contentsOf(copy);
+    QVERIFY(bytes.contains("/registry/configmaps/default/before"));
+    QCOMPARE(QCryptographicHash::hash(bytes.chopped(32), QCryptographicHash::Sha256), bytes.right(32));
+}
+
+void TestWorkflow::restoreSnapshot(const User &user)
+{
+    QVERIFY(runsOnLabNode(QStringLiteral("kubectl create configmap after")));
+    QVERIFY(user.press(R"(\d{4}-.*UTC)") && chooseFromMenu(QStringLiteral("Restore"))
+            && user.press("Preview"));
+    QVERIFY(user.waitFor(R"(Apply \d+ step)"));
+    checkScreen("restore");
+    QVERIFY(user.press(R"(Apply \d+ step)") && user.waitFor<QLineEdit>("Type etcd-restore", kTimeout));
+    QVERIFY(user.type<QLineEdit>("Type etcd-restore", QStringLiteral("etcd-restore"))
+            && user.press("Continue"));
+    QVERIFY(finishRecovery(user));
+    QVERIFY(runsOnLabNode(QStringLiteral("kubectl get configmap before")));
+    QVERIFY(!runsOnLabNode(QStringLiteral("kubectl get configmap after")));
 }
 
 bool TestWorkflow::settles() const

@@ -7,6 +7,7 @@
 #include "shared/language.h"
 #include "shared/summary.h"
 
+#include "demo/recordeddemos.h"
 #include "overview/overview.h"
 #include "report/summary/headline.h"
 #include "session/investigation.h"
@@ -85,6 +86,9 @@ QVector<Page> viewsWithData(const Case &shown, const Diagnosis &diagnosis)
     }
     if (hasOutput(shown) && !isPastedText(shown)) {
         views << Page::Overview << Page::Changes << Page::Network;
+    }
+    if (hasOutput(shown) && !isPastedText(shown) && !hasOnlyObjects(shown)) {
+        views << Page::Maintenance;
     }
     if (diagnosis.workloads) {
         views << Page::Workloads;
@@ -172,6 +176,9 @@ FrameState frameStateOf(const Investigation &investigation, const Language &lang
     if (const int others = int(state.liveNodes.size()) - 1; others > 0 && !state.addresses.isEmpty()) {
         state.addresses =
             QCoreApplication::translate("FrameState", "%1 and %n more", nullptr, others).arg(state.addresses);
+    }
+    if (isRecordedDemo(shown)) {
+        state.name = QCoreApplication::translate("FrameState", "Demo recording");
     }
     state.collection = collectionText(investigation);
     state.canCheckAgain = !state.liveNodes.isEmpty() && hasBegun(shown) && !investigation.isCollecting();

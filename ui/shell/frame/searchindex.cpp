@@ -3,6 +3,7 @@
 
 #include "shell/frame/searchindex.h"
 
+#include "connect/demomenu.h"
 #include "shared/summary.h"
 
 #include "core/overallhealth.h"
@@ -26,8 +27,9 @@ SearchIndex::SearchIndex(const Investigation &investigation, const QString &lang
     for (QAction *action : actions) {
         const auto *menu = qobject_cast<const QMenu *>(action->parent());
         if (menu && action->isEnabled()) {
-            const QString group =
-                action->actionGroup() ? menu->menuAction()->iconText() + QStringLiteral(": ") : QString();
+            const QString group = action->actionGroup() || qobject_cast<const DemoMenu *>(menu)
+                ? menu->menuAction()->iconText() + QStringLiteral(": ")
+                : QString();
             m_entries.append({.kind = SearchResult::Kind::Action,
                               .title = group + action->iconText(),
                               .detail = action->shortcut().toString(QKeySequence::NativeText),

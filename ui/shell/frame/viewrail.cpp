@@ -21,7 +21,8 @@ ViewRail::ViewRail(const WindowActions &actions, QWidget *parent) : QWidget(pare
                {Page::Workloads, addButton("view-workloads", "cube")},
                {Page::Network, addButton("view-network", "network")},
                {Page::Timeline, addButton("view-timeline", "clock")},
-               {Page::Logs, addButton("view-logs", "logs")}};
+               {Page::Logs, addButton("view-logs", "logs")},
+               {Page::Maintenance, addButton("view-maintenance", "wrench")}};
     for (const auto &[page, button] : m_views.asKeyValueRange()) {
         button->setCheckable(true);
         connect(button, &QAbstractButton::clicked, actions.pages.at(size_t(page)), &QAction::trigger);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The result of a preflight check, on the Overview page. Owned by the page; GUI thread.
+// The result of a preflight check, on the Maintenance page. Owned by the page; GUI thread.
 
 #include "report/summary/preflightsummary.h"
 #include "shared/panel.h"

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "overview/preflightpanel.h"
+#include "maintenance/preflightpanel.h"
+
 #include "shared/commandbox.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
@@ -110,6 +111,7 @@ void PreflightPanel::setContent(const PreflightSummary &summary, const Phrases &
     if (!passed.isEmpty()) {
         column->addWidget(passedList(passed));
     }
+    column->addStretch();
     body()->addWidget(m_list);
     m_list->show(); // now, so that the page is laid out with its height
 }

@@ -1,0 +1,2 @@
+gordian_add_test(ui tst_maintenanceformatter LINK gordian_ui_maintenance gordian_demo gordian_plugins COST 30)
+gordian_add_test(ui tst_maintenancepage LINK gordian_test_desk gordian_casefile gordian_plugins COST 120)
