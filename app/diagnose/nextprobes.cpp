@@ -19,9 +19,9 @@ namespace {
 
 constexpr qsizetype kMaxQuestions = 5;
 
-bool hasNote(const QString &command, const Case &investigated, const char *note)
+qsizetype countNotes(const QString &command, const Case &investigated, const char *note)
 {
-    return std::ranges::any_of(investigated.runs, [&](const RunEntry &each) {
+    return std::ranges::count_if(investigated.runs, [&](const RunEntry &each) {
         return each.outcome == QLatin1String(note) && each.what.contains(command);
     });
 }
@@ -83,8 +83,8 @@ bool Suggester::isCollected(const NextProbe &question) const
     return output && output->state == ArtifactState::Collected && !output->truncated;
 }
 
-/// In pasted text, a deciding check stays open until its output confirms or excludes the cause, or is empty.
-/// Nothing else is asked twice.
+/// In pasted text, a deciding check is asked once more if the answer settles nothing and is not empty: it may
+/// have been about something else. Nothing else is asked twice.
 void Suggester::add(const NextProbe &question, bool isDeciding)
 {
     const auto includesCommand = [&](const NextProbe &each) {
@@ -97,8 +97,8 @@ void Suggester::add(const NextProbe &question, bool isDeciding)
             && question.command.startsWith(
                 m_eval.textRenderer().commandForNode(client + u' ', question.node));
     };
-    const bool isClosed = isDeciding ? hasNote(question.command, facts().investigated(), kNoOutputNote)
-                                     : wasAnswered(question.command, facts().investigated());
+    const bool isClosed = countNotes(question.command, facts().investigated(), kNoOutputNote) > 0
+        || countNotes(question.command, facts().investigated(), kAnsweredNote) > (isDeciding ? 1 : 0);
     if (!question.command.isEmpty() && !isClosed && m_questions.size() < kMaxQuestions
         && std::ranges::none_of(m_questions + m_repeating, includesCommand)
         && std::ranges::none_of(m_diagnosis.vertices, cannotRunCommand) && !isCollected(question)) {
@@ -265,7 +265,8 @@ QVector<NextProbe> Suggester::run()
 
 bool wasAnswered(const QString &command, const Case &investigated)
 {
-    return hasNote(command, investigated, kAnsweredNote) || hasNote(command, investigated, kNoOutputNote);
+    return countNotes(command, investigated, kAnsweredNote) + countNotes(command, investigated, kNoOutputNote)
+        > 0;
 }
 
 bool markAnswered(Case &investigated, const Diagnosis &earlier, const Case &answer)

@@ -104,12 +104,13 @@ private slots:
         QTest::newRow("apiserver-cert-expired")
             << "Unable to connect to the server: tls: failed to verify certificate: x509: certificate has "
                "expired or is not yet valid: current time 2027-01-04T17:01:39Z is after 2027-01-04T17:01:06Z"
-            << "API server: notAfter=Jan  4 17:01:06 2027 GMT\nAPI server: Certificate will expire"
+            << "API server: notAfter=Jan  4 17:01:06 2027 GMT\nAPI server: Certificate will expire\n"
+               "API server: NTPSynchronized=yes"
             << "API server: notAfter=Jan  4 17:05:06 2028 GMT\nAPI server: Certificate will not expire";
         QTest::newRow("kubectl-without-kubeconfig") << "The connection to the server localhost:8080 was "
                                                        "refused - did you specify the right host or port?"
-                                                    << "error: current-context must exist in order to minify"
-                                                    << "kubectl uses https://10.0.0.10:6443";
+                                                    << "kubectl contexts: 0"
+                                                    << "kubectl contexts: 2";
     }
 
     void theFirstCommandSettlesACommonCause()
@@ -129,6 +130,25 @@ private slots:
         QCOMPARE(answered(confirming).value(0).id, cause);
         QCOMPARE(answered(confirming).value(0).confidence, Confidence::Confirmed);
         QVERIFY(!mapped(answered(refuting), &CauseVerdict::id).contains(cause));
+    }
+
+    void anAnswerThatSettlesNothingIsAskedForOnlyTwice()
+    {
+        Case pasted =
+            caseOf(u"Unable to connect to the server: x509: certificate has expired or is not yet valid: "
+                   "current time 2037-01-04T17:01:39Z is after 2027-11-03T10:01:06Z"_s);
+        const QString first = diagnosed(pasted).next.value(0).command;
+        for (int answers = 0; answers < 2; ++answers) {
+            const Diagnosis asking = diagnosed(pasted);
+            QCOMPARE(asking.next.value(0).command, first);
+            const Case answer =
+                caseOf(u"API server: Certificate will expire\nAPI server: NTPSynchronized=no"_s);
+            markAnswered(pasted, asking, answer);
+            addFollowUp(pasted, answer, m_plugins.knowledge().probes());
+        }
+        const Diagnosis last = diagnosed(pasted);
+        QCOMPARE(last.causes.value(0).confidence, Confidence::Likely);
+        QVERIFY(last.next.value(0).command != first);
     }
 
     void aSentenceLeavesOutANodeWithoutAName()

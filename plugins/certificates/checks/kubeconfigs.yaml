@@ -50,4 +50,4 @@ probes:
     kilobytes: 512
     privilege: root
     syntax: yaml
-    recognize: '^ *(certificate-authority-data|client-certificate-data):|^kubectl uses http|^error: current-context must exist'
+    recognize: '^ *(certificate-authority-data|client-certificate-data):|^kubectl contexts: +\d'

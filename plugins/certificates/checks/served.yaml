@@ -7,4 +7,4 @@ probes:
     run: !file served.sh
     seconds: 19
     anyOf: [openssl]
-    recognize: '^API server: (?:notAfter=|Certificate will )'
+    recognize: '^API server: (?:notAfter=|Certificate will |NTPSynchronized=)'

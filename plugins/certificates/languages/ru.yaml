@@ -1274,7 +1274,7 @@ texts:
     ru: 'Перезапустите компонент.'
   - en: Renew apiserver.crt.
     ru: Обновите apiserver.crt.
-  - en: 'on a control plane node, whether the certificate has expired by the clock of that node'
-    ru: 'на узле control plane: истёк ли сертификат по часам этого узла'
-  - en: 'as the user whose kubectl fails, whether it has a kubeconfig with a server'
-    ru: 'от имени пользователя, у которого не работает kubectl: есть ли у него kubeconfig с адресом сервера'
+  - en: 'on each control plane node, whether the certificate has expired, and whether the clock is right'
+    ru: 'на каждом узле control plane: истёк ли сертификат и верны ли часы'
+  - en: 'whether kubectl has any kubeconfig. If you use sudo kubectl, do so here too'
+    ru: 'есть ли у kubectl хоть один kubeconfig. Если вы используете sudo kubectl, добавьте sudo и здесь'

@@ -32,10 +32,11 @@ proof:
         - all:
             - certificate.validity[{path.apiserver-cert}] is expired
             - not certificate.validity[served:6443] exists
-        - certificates.printed-expiry is expire
+        # A clock that is far ahead gives the same answer.
+        - certificates.printed-expiry is expire and certificates.printed-clock is "yes"
 excludedBy:
   any:
-    - certificates.printed-expiry is "not expire"
+    - every certificates.printed-expiry is "not expire"
     - seen certificates.log.microk8s-expired within 5 minutes
     - seen certificates.log.k0s-expired within 5 minutes
     - certificate.validity[/var/lib/k0s/pki/server.crt] is expired
@@ -88,11 +89,12 @@ questions:
   apiserver-cert-expiry:
     confirms: [apiserver-cert-expired]
     if: true
-    ask: "openssl x509 -in {path.apiserver-cert} -noout -enddate -checkend 0 | sed 's/^/API server: /'; date -u"
-    reason: on a control plane node, whether the certificate has expired by the clock of that node
+    ask: "(openssl x509 -in {path.apiserver-cert} -noout -enddate -checkend 0; timedatectl show -p NTPSynchronized) | sed 's/^/API server: /'"
+    reason: on each control plane node, whether the certificate has expired, and whether the clock is right
 
 facts:
   certificates.printed-expiry: {type: text, from: [certificates.served], pattern: '^API server: Certificate will (?P<value>(?:not )?expire)$'}
+  certificates.printed-clock: {type: text, from: [certificates.served], pattern: '^API server: NTPSynchronized=(?P<value>yes|no)$'}
 
 signatures:
   certificates.log.registry-expired:

@@ -30,12 +30,12 @@ proof:
   any:
     - certificates.operator-kubeconfig[login] in [removed, unreadable]
     - certificates.operator-kubeconfig[login] is absent and check certificates.operator-kubeconfig is degraded
-    - seen certificates.client.falls-back and certificates.kubectl-server is "current-context must exist"
-excludedBy: certificates.kubectl-server is https
+    - seen certificates.client.falls-back and certificates.kubectl-contexts is 0
+excludedBy: certificates.kubectl-contexts above 0
 supports:
   - {if: seen certificates.client.falls-back, weight: 2.2}
   - moderate: seen certificates.client.unreadable
-  - moderate: certificates.kubectl-server is "current-context must exist"
+  - moderate: certificates.kubectl-contexts is 0
 contradicts:
   - moderate: seen kubelet.log.kubeadm-gave-up
   - moderate: seen kubelet.log.api-refused
@@ -50,24 +50,21 @@ steps:
   - text: Run kubectl with the admin kubeconfig.
     command: sudo kubectl --kubeconfig {path.admin-kubeconfig} get nodes
   - text: Copy the admin kubeconfig to ~/.kube/config.
-    command: mkdir -p ~/.kube && sudo install -m 600 -o $(id -u) {path.admin-kubeconfig} ~/.kube/config
+    command: mkdir -p ~/.kube && sudo install -b -m 600 -o $(id -u) {path.admin-kubeconfig} ~/.kube/config
     risk: The admin kubeconfig grants full access to the cluster.
 sources:
   - https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/
   - https://docs.k3s.io/cluster-access
 
 questions:
-  kubectl-server:
+  kubectl-contexts:
     confirms: [kubectl-without-kubeconfig]
     if: true
-    ask: "kubectl config view --minify | sed -n 's/ *server:/kubectl uses/p'"
-    reason: as the user whose kubectl fails, whether it has a kubeconfig with a server
+    ask: 'echo "kubectl contexts: $(kubectl config get-contexts -o name | wc -l)"'
+    reason: whether kubectl has any kubeconfig. If you use sudo kubectl, do so here too
 
 facts:
-  certificates.kubectl-server:
-    type: text
-    from: [certificates.kubeconfigs]
-    pattern: '^(?:kubectl uses|error:) (?P<value>https|current-context must exist)'
+  certificates.kubectl-contexts: {type: int, from: [certificates.kubeconfigs], pattern: '^kubectl contexts: +(?P<value>\d+)$'}
 
 signatures:
   certificates.client.falls-back:
