@@ -17,7 +17,7 @@ GORDIAN_TEST_PACKAGES="
     iptables nftables iputils-ping
     tcsh fish zsh pssh clustershell python3 xz-utils python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep
     ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy cmark-gfm optipng promtool|prometheus"
-GORDIAN_DEB_PACKAGES="dpkg-dev file"
+GORDIAN_DEB_PACKAGES="dpkg-dev file python3"
 GORDIAN_WINDOWS_PACKAGES="
     g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode tcl
     python3 unicode-data"

@@ -27,16 +27,32 @@ apt_for() (
     apt "$@"
 )
 
+# record_version PACKAGE DIRECTORY: writes DIRECTORY/.version from the .dsc in the working directory.
+record_version() { echo "$1 $(sed -n 's/^Version: //p' ./*.dsc | head -n 1)" >"$2/.version"; }
+
 # debian_source RELEASE PACKAGE DIRECTORY: unpacks it there, with Debian's patches. The index is kept beside DIRECTORY.
 debian_source() (
     rm -rf "$3" "$3.packed" && mkdir -p "$3.packed" && cd "$3.packed" &&
         apt_for "$1" "$(dirname "$3")/apt-$1" source --download-only "$2" &&
-        dpkg-source --no-check --no-copy -q -x ./*.dsc "$3" && rm -rf "$3.packed"
+        dpkg-source --no-check --no-copy -q -x ./*.dsc "$3" && record_version "$2" "$3" && rm -rf "$3.packed"
 )
 
 # upstream_source RELEASE PACKAGE DIRECTORY: unpacks the unpatched upstream source.
 upstream_source() (
     rm -rf "$3" "$3.packed" && mkdir -p "$3" "$3.packed" && cd "$3.packed" &&
-        apt_for "$1" "$(dirname "$3")/apt-$1" source --download-only --tar-only "$2" &&
-        tar -C "$3" --strip-components=1 -xf ./*.orig.tar.?z && rm -rf "$3.packed"
+        apt_for "$1" "$(dirname "$3")/apt-$1" source --download-only "$2" &&
+        tar -C "$3" --strip-components=1 -xf ./*.orig.tar.?z && record_version "$2" "$3" && rm -rf "$3.packed"
 )
+
+# source_versions PACKAGE...: prints "NAME VERSION" for the source of each installed package, for installer/sbom.
+source_versions() { dpkg-query -W -f '${source:Package} ${source:Version}\n' "$@"; }
+
+# The libraries that consist of headers, which every build has compiled in.
+header_versions() { source_versions nlohmann-json3-dev libtomlplusplus-dev libexpected-dev libcli11-dev libdtl-dev; }
+
+# The same for a Linux build, which on Debian 12 also has a static KSyntaxHighlighting.
+compiled_in_versions() {
+    header_versions
+    find "${GORDIAN_PREFIX_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/gordian}/ksyntaxhighlighting" -maxdepth 1 \
+        -name '.complete-*' 2>/dev/null | sed 's/.*[.]complete-\(.*\)[.][0-9]*$/ksyntax-highlighting \1/'
+}
