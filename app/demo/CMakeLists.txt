@@ -16,6 +16,6 @@ if(UNIX)
     target_link_libraries(gordian_demo PRIVATE PkgConfig::LIBSSH)
 endif()
 
-file(GLOB cases CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demo/*/cluster.gordian ${CMAKE_SOURCE_DIR}/resources/demo/*/baseline.json)
+file(GLOB healthy CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demo/healthy/*)
 qt_add_resources(gordian_demo demo_recordings PREFIX /gordian/demo BASE ${CMAKE_SOURCE_DIR}/resources/demo
-                 FILES ${recordings} ${cases})
+                 FILES ${recordings} ${healthy})

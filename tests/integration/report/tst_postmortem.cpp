@@ -7,11 +7,11 @@
 #include "casefile/fixrunrecords.h"
 #include "core/json.h"
 #include "core/lists.h"
-#include "demo/recordeddemos.h"
 #include "integration/report/realcases.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/incident.h"
 #include "session/exportedcase.h"
+#include "support/sourcetree.h"
 
 #include <QJsonDocument>
 #include <QTextDocument>
@@ -100,7 +100,7 @@ private slots:
     void namesTheChangeBehindTheCause()
     {
         const ExportedCase broken =
-            diagnosed(CaseStore::read(recordedDemoCase(QStringLiteral("bad-edit"))).value());
+            diagnosed(CaseStore::read(inSources("resources/demo/bad-edit/cluster.gordian")).value());
         ExportedCase after = diagnosed(m_stages.resolved);
         after.investigated.fixRuns.first().incident =
             incidentOf(inputOf(broken), broken.diagnosis.causes.first());

@@ -98,7 +98,8 @@ private slots:
 
     void anOutagePutsItsRecoveryFirst()
     {
-        const MaintenanceContent content = contentOf(stateOf(read(recordedDemoCase(u"quorum"_s))));
+        const MaintenanceContent content =
+            contentOf(stateOf(read(inSources("resources/demo/quorum/cluster.gordian"))));
         QCOMPARE(content.sections.first().id, u"recoveries");
         const MaintenanceAction first = content.sections.first().rows.first().actions.first();
         QCOMPARE(first.target, u"etcd-quorum");
