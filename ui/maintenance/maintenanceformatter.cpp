@@ -4,6 +4,7 @@
 #include "maintenance/maintenanceformatter.h"
 
 #include "core/lists.h"
+#include "core/text/join.h"
 #include "session/clusters/schedule.h"
 
 #include <QVersionNumber>
@@ -16,12 +17,6 @@ using ActionKind = MaintenanceAction::Kind;
 namespace {
 
 constexpr qsizetype kMaxListedItems = 4;
-
-QString joinedByDots(QStringList parts)
-{
-    parts.removeAll(QString());
-    return parts.join(u" · ");
-}
 
 MaintenanceAction showCheck(const QString &kind, const QString &text = {})
 {
@@ -72,14 +67,14 @@ MaintenanceRow MaintenanceFormatter::lead() const
         return outageLead();
     }
     const Headline &headline = m_state.headline;
-    const QString current = tr("Current state: %1").arg(joinedByDots({headline.caveat, headline.what}));
+    const QString current = tr("Current state: %1").arg(dotSeparated({headline.caveat, headline.what}));
     if (std::optional<MaintenanceRow> due = dueItem()) {
-        due->detail = joinedByDots({due->detail, current});
+        due->detail = dotSeparated({due->detail, current});
         return *due;
     }
     if (const QStringList missing = unchecked(); !missing.isEmpty()) {
         return {Health::Unknown, tr("Nothing is due in what was checked"),
-                joinedByDots({tr("Could not check: %1").arg(missing.join(u", ")), current})};
+                dotSeparated({tr("Could not check: %1").arg(missing.join(u", ")), current})};
     }
     return {Health::Healthy, tr("Nothing is due"), current};
 }
@@ -112,7 +107,7 @@ MaintenanceRow MaintenanceFormatter::outageLead() const
         findBy(m_state.recoveries, m_state.causes.value(0).advertisedRecovery(), &RecoveryRule::id);
     return {Health::Failed,
             headline.title(),
-            joinedByDots({headline.caveat, headline.subtitle()}),
+            dotSeparated({headline.caveat, headline.subtitle()}),
             {},
             {rule ? recover(*rule, tr("Review recovery"))
                   : MaintenanceAction{ActionKind::ShowDiagnosis, tr("Show diagnosis")}}};
@@ -174,7 +169,7 @@ MaintenanceSection MaintenanceFormatter::check(const QString &kind, const QStrin
         const Headline &verdict = result->summary.headline;
         section.summary = {
             result->isOutdated ? Health::Unknown : verdict.health, verdict.what,
-            joinedByDots({result->isOutdated ? tr("Outdated: check again") : QString(), verdict.why})};
+            dotSeparated({result->isOutdated ? tr("Outdated: check again") : QString(), verdict.why})};
         section.rows = checkRows(kind, *result);
     } else {
         section.summary = {Health::Unknown, tr("Not checked yet"),
@@ -248,7 +243,7 @@ MaintenanceSection MaintenanceFormatter::certificates() const
         section.rows.append(
             {each.health,
              in(each.group),
-             joinedByDots({locale.toString(each.time.date(), tr("MMM d, yyyy")), each.nodeName}),
+             dotSeparated({locale.toString(each.time.date(), tr("MMM d, yyyy")), each.nodeName}),
              expiryText(each),
              {{.kind = ActionKind::ShowEvidence, .source = each.source}}});
     }
@@ -282,7 +277,7 @@ MaintenanceRow MaintenanceFormatter::snapshotRow(const DatastoreSnapshot &snapsh
 {
     MaintenanceRow row{{},
                        m_phrases.timePoint(snapshot.time),
-                       joinedByDots({snapshot.nodeName, snapshot.path,
+                       dotSeparated({snapshot.nodeName, snapshot.path,
                                      snapshot.bytes ? m_phrases.bytes(*snapshot.bytes) : QString()}),
                        snapshot.isVerified ? tr("Checksum valid") : QString(),
                        recover(RecoveryPurpose::Download, tr("Download…"))
@@ -323,7 +318,7 @@ MaintenanceRow MaintenanceFormatter::lastScheduledCheck() const
     }
     const ClusterCheck &last = m_cluster.history.first();
     const QString detail =
-        joinedByDots({tr("Last check: %1").arg(m_phrases.timePoint(last.snapshot.time)), interval});
+        dotSeparated({tr("Last check: %1").arg(m_phrases.timePoint(last.snapshot.time)), interval});
     if (isCheckMissed(m_cluster, m_state.now)) {
         return {Health::Degraded, tr("A scheduled check was missed"), detail};
     }
@@ -346,7 +341,7 @@ MaintenanceSection MaintenanceFormatter::schedule() const
             section.rows.append(
                 {{},
                  finding ? in(finding->text) : silence.finding,
-                 joinedByDots(
+                 dotSeparated(
                      {tr("Silenced until %1").arg(m_phrases.timePoint(silence.until)), silence.reason}),
                  {},
                  {{ActionKind::Unsilence, tr("Unsilence"), silence.finding}}});
