@@ -51,10 +51,18 @@ QVector<Evidence> evidenceIn(const Diagnosis &diagnosis)
     return all;
 }
 
-/// Reports show a quotation mark in a log message without its escapes.
+/// Reports show a quotation mark in a log message without its escapes. An ellipsis stands for a part of the
+/// same line.
 bool occursIn(const Artifact &artifact, const QString &line)
 {
-    return QString::fromUtf8(artifact.output).remove(u'\\').contains(QString(line).remove(u'\\'));
+    const QString output = QString::fromUtf8(artifact.output).remove(u'\\');
+    const QString shown = QString(line).remove(u'\\');
+    QStringList parts = shown.split(u" … "_s);
+    for (QString &part : parts) {
+        part = QRegularExpression::escape(part);
+    }
+    return output.contains(shown)
+        || (parts.size() > 1 && output.contains(QRegularExpression(parts.join(u".*"))));
 }
 
 QStringList casesIn(const char *directory)
