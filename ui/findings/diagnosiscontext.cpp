@@ -45,9 +45,4 @@ SuggestedCommand DiagnosisContext::command(const QString &node, const QString &t
     return {text, probe ? DetailLink{DetailLink::Kind::Run, probe->id, node} : DetailLink()};
 }
 
-QString withCapital(const QString &text)
-{
-    return text.left(1).toUpper() + text.mid(1);
-}
-
 } // namespace gordian::ui

@@ -34,6 +34,4 @@ public:
     const QString deepestFailure; ///< the vertex that the workbench opens on; empty: there is no workbench
 };
 
-QString withCapital(const QString &text);
-
 } // namespace gordian::ui

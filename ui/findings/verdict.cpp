@@ -16,11 +16,6 @@ namespace {
 
 constexpr qsizetype kMaxImpactLength = 280;
 
-QString cutTo(const QString &text, qsizetype length)
-{
-    return text.size() > length ? text.left(length) + u'…' : text;
-}
-
 /// Two components report a fact of the same name, with different values.
 bool disagree(const QVector<Fact> &facts, const SourceRef &one, const SourceRef &other)
 {

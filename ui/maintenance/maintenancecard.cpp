@@ -3,6 +3,7 @@
 
 #include "maintenance/maintenancecard.h"
 
+#include "core/text/sentences.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
@@ -16,12 +17,7 @@ namespace gordian::ui {
 
 namespace {
 
-/// The whole text is in the tooltip, and behind the arrow.
-QString shortened(const QString &text)
-{
-    constexpr qsizetype kMaxLength = 170;
-    return text.size() <= kMaxLength ? text : text.left(kMaxLength).section(u' ', 0, -2) + u'…';
-}
+constexpr qsizetype kMaxLength = 170; // the whole text is in the tooltip, and behind the arrow
 
 } // namespace
 
@@ -89,8 +85,8 @@ QWidget *MaintenanceCard::makeRow(const MaintenanceRow &row, bool isSummary)
     auto *texts = columnLayout(0);
     const auto addText = [&](FontRole role, const QString &text) {
         auto *label = new TextLabel(role, widget);
-        label->setText(safeText(shortened(text)));
-        label->setToolTip(text == shortened(text) ? QString() : safeToolTip(text));
+        label->setText(safeText(cutTo(text, kMaxLength)));
+        label->setToolTip(text.size() <= kMaxLength ? QString() : safeToolTip(text));
         label->setMuted(role == FontRole::Small);
         label->setMinimumWidth(1); // a long path must not widen the page
         label->setVisible(!text.isEmpty());

@@ -4,6 +4,7 @@
 #include "shell/windowactions.h"
 
 #include "connect/demomenu.h"
+#include "core/text/sentences.h"
 
 #include <QAction>
 #include <QActionGroup>
@@ -155,7 +156,7 @@ void WindowActions::setLanguages(const QStringList &codes)
             : locale.language() == QLocale::C                      ? code
                                                                    : locale.nativeLanguageName();
         QAction *action = choice(m_language, languages);
-        action->setText(QLatin1Char('&') + name.left(1).toUpper() + name.mid(1));
+        action->setText(QLatin1Char('&') + withCapital(name));
         action->setData(code);
         if (const int number = int(languages->actions().size()); number <= 9) {
             action->setShortcut(Qt::ALT | Qt::Key(Qt::Key_0 + number));

@@ -7,6 +7,7 @@
 #include "core/freshness.h"
 #include "core/json.h"
 #include "core/lists.h"
+#include "core/text/sentences.h"
 #include "report/document/documentparts.h"
 #include "report/reportcontext.h"
 #include "report/summary/failurechain.h"
@@ -70,7 +71,6 @@ public:
 
 private:
     QString say(const char *marked) const { return m_context.say(marked); }
-    static QString capitalized(const QString &text) { return text.left(1).toUpper() + text.mid(1); }
     bool reached(FixRunState state) const;
     Postmortem::Outcome outcome() const;
     QString duration(Postmortem::Outcome result) const;
@@ -197,7 +197,7 @@ QVector<Block> PostmortemWriter::changes() const
         const QString state = step.isIrreversible && step.state == ActionState::RolledBack
             ? say(QT_TRANSLATE_NOOP("report", "cannot be rolled back"))
             : m_context.phrases.actionState(step.state);
-        blocks << TextBlock{m_context.in(step.text), TextEmphasis::Plain, capitalized(state)};
+        blocks << TextBlock{m_context.in(step.text), TextEmphasis::Plain, withCapital(state)};
         if (step.isDiff) {
             blocks << DiffBlock{step.change};
         }
@@ -223,7 +223,7 @@ TableBlock PostmortemWriter::timeline() const
         const bool isMilestone =
             event.what == JournalEvent::State && fixRunStateFromName(event.detail) > FixRunState::Verifying;
         if (isMilestone || event.what == JournalEvent::Failed || event.what == JournalEvent::NotRestored) {
-            add(event.at, capitalized(eventText(event, m_context.phrases)));
+            add(event.at, withCapital(eventText(event, m_context.phrases)));
         }
     }
     add(m_recheckedAt, say(QT_TRANSLATE_NOOP("report", "Node diagnosed again")));
