@@ -68,12 +68,10 @@ QByteArray plainWord(const QString &text)
 // A supervisor costs eight processes; a wave is as slow as its longest lane.
 constexpr qsizetype kMinProbesPerLane = 24;
 
-// Adjacent probes stay together: they use the same commands, which one shell runs once. No single-probe
-// lanes.
+// Adjacent probes stay together: they use the same commands, which one shell runs once.
 QVector<QVector<qsizetype>> dealt(const QVector<qsizetype> &probes, qsizetype maxLanes)
 {
-    const qsizetype wanted =
-        probes.size() < 2 ? 0 : (probes.size() + kMinProbesPerLane - 1) / kMinProbesPerLane;
+    const qsizetype wanted = (probes.size() + kMinProbesPerLane - 1) / kMinProbesPerLane;
     QVector<QVector<qsizetype>> lanes(std::min(wanted, std::max<qsizetype>(maxLanes, 1)));
     for (qsizetype i = 0; !lanes.isEmpty() && i < probes.size(); ++i) {
         lanes[i * lanes.size() / probes.size()].append(probes[i]);
@@ -81,21 +79,30 @@ QVector<QVector<qsizetype>> dealt(const QVector<qsizetype> &probes, qsizetype ma
     return lanes;
 }
 
-// The lanes first, the quick ones before the slow.
-QByteArray jobs(const QVector<Probe> &probes, const ScriptLimits &limits)
+// The named lanes first, then the quick ones, then the slow. A lane of one probe is a job like any other.
+QVector<QVector<qsizetype>> jobsOf(const QVector<Probe> &probes, const ScriptLimits &limits)
+{
+    QMap<QString, QVector<qsizetype>> named;
+    QVector<qsizetype> quick;
+    QVector<qsizetype> slow;
+    QVector<QVector<qsizetype>> alone;
+    for (qsizetype i = 0; i < probes.size(); ++i) {
+        const Probe &probe = probes[i];
+        (limits.laneSeconds == 0                   ? alone.emplace_back()
+             : !probe.lane.isEmpty()               ? named[probe.lane]
+             : probe.seconds <= limits.laneSeconds ? quick
+                                                   : slow)
+            .append(i);
+    }
+    // Leave slots free for probes stuck behind a hung one.
+    return alone + named.values() + dealt(quick, limits.parallel / 2) + dealt(slow, limits.parallel / 4);
+}
+
+QByteArray jobWords(const QVector<Probe> &probes, const ScriptLimits &limits)
 {
     QByteArray words;
-    QVector<bool> inLane(probes.size(), false);
-    for (const QVector<qsizetype> &lane : lanesOf(probes, limits)) {
-        char separator = ' ';
-        for (const qsizetype index : lane) {
-            words += separator + QByteArray::number(index + 1);
-            separator = ',';
-            inLane[index] = true;
-        }
-    }
-    for (qsizetype i = 0; i < probes.size(); ++i) {
-        words += inLane[i] ? QByteArray() : ' ' + QByteArray::number(i + 1);
+    for (const QVector<qsizetype> &job : jobsOf(probes, limits)) {
+        words += ' ' + mapped(job, [](qsizetype index) { return QByteArray::number(index + 1); }).join(',');
     }
     return words;
 }
@@ -171,16 +178,9 @@ QVector<qint64> fairCaps(const QVector<Probe> &probes, qint64 totalBytes)
 
 QVector<QVector<qsizetype>> lanesOf(const QVector<Probe> &probes, const ScriptLimits &limits)
 {
-    if (limits.laneSeconds == 0) {
-        return {};
-    }
-    QVector<qsizetype> quick;
-    QVector<qsizetype> slow;
-    for (qsizetype i = 0; i < probes.size(); ++i) {
-        (probes[i].seconds <= limits.laneSeconds ? quick : slow).append(i);
-    }
-    // Leave slots free for probes stuck behind a hung one.
-    return dealt(quick, limits.parallel / 2) + dealt(slow, limits.parallel / 4);
+    QVector<QVector<qsizetype>> lanes = jobsOf(probes, limits);
+    lanes.removeIf([](const QVector<qsizetype> &job) { return job.size() < 2; });
+    return lanes;
 }
 
 QVector<QVector<Probe>> wavesOf(const QVector<Probe> &probes)
@@ -226,7 +226,7 @@ QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, con
     text += "gn_probes=" + QByteArray::number(probes.size())
         + " gn_most=" + QByteArray::number(std::max(limits.maxTimeoutScale, 1)) + '\n';
     return text + "gn_wave " + QByteArray::number(std::max(limits.parallel, 1)) + ' '
-        + QByteArray::number(std::max(limits.totalSeconds, 1)) + jobs(probes, limits) + '\n';
+        + QByteArray::number(std::max(limits.totalSeconds, 1)) + jobWords(probes, limits) + '\n';
 }
 
 QByteArray scriptEpilogue()

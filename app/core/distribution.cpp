@@ -84,13 +84,17 @@ Distribution Distribution::movedTo(const QString &directory) const
     return result;
 }
 
+QString overridden(QString command, const QVector<CommandOverride> &overrides)
+{
+    for (const CommandOverride &each : overrides) {
+        command.replace(QRegularExpression(each.usual), each.here);
+    }
+    return command;
+}
+
 QString Distribution::adaptedCommand(const QString &command) const
 {
-    QString result = command;
-    for (const CommandOverride &each : commands) {
-        result.replace(QRegularExpression(each.usual), each.here);
-    }
-    return result;
+    return overridden(command, commands);
 }
 
 QString Distribution::filled(const QString &text) const

@@ -14,13 +14,16 @@
 
 namespace gordian {
 
-/// This distribution's equivalent of a default distribution command.
+/// The equivalent of a usual command on another distribution, or with another program.
 struct CommandOverride {
     QString usual; ///< a regular expression
     QString here; ///< with placeholders; \1: a group of `usual`
 
     friend bool operator==(const CommandOverride &, const CommandOverride &) = default;
 };
+
+/// Applies them in order.
+QString overridden(QString command, const QVector<CommandOverride> &overrides);
 
 struct Distribution {
     /// How the packs were tested against it.

@@ -5,6 +5,7 @@
 // One read-only query of a node. Probes are data from the knowledge packs
 // (resources/docs/reference/packs.md); collect/ combines them into one script. A plain value, any thread.
 
+#include "core/distribution.h"
 #include "core/text/localizedtext.h"
 
 #include <QString>
@@ -24,6 +25,7 @@ struct Probe {
     int wave = 1; ///< 1 triage, 2 depth
     QString run; ///< POSIX sh; see "What a probe may call" in resources/docs/reference/packs.md
     int seconds = 5; ///< time limit on the node
+    QString lane; ///< probes with the same one run together, and start before the others; may be empty
     qint64 bytes = 256 * 1024; ///< cap applied on the node
     Keep keep = Keep::Head;
     RequiredPrivilege privilege = RequiredPrivilege::Any;
@@ -35,6 +37,11 @@ struct Probe {
     /// Globs of the files that hold its output in other tools' bundles: "/etc/hosts".
     QStringList paths;
     QString recognize; ///< regular expression for a line of pasted text that this probe would have printed
+    QString quoted; ///< regular expression whose groups are the parts of a line that are worth quoting
+    QString
+        composed; ///< regular expression for the lines that the probe words itself: no program printed them
+    QString replaces; ///< a program; on a node that lacks it but answers this probe, `commands` apply
+    QVector<CommandOverride> commands;
     Provenance writer = Provenance::Undeclared;
     bool isClusterWide = false; ///< every node would print the same, so only one runs it
 

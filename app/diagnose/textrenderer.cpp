@@ -418,10 +418,30 @@ QString TextRenderer::missingPrerequisite(const QString &command, const QString 
     return {};
 }
 
+QString TextRenderer::adaptedCommand(const QString &command, const QString &node) const
+{
+    const QVector<Probe> &probes = m_facts.knowledge().probes();
+    const auto ended = [&](const Probe &probe, ArtifactState state) {
+        const ParsedArtifact *reading = m_facts.reading(node, probe.id);
+        return reading && reading->artifact.state == state;
+    };
+    QString adapted = m_facts.distribution(node).adaptedCommand(command);
+    for (const Probe &probe : probes) {
+        const auto showsItIsMissing = [&](const Probe &other) {
+            return other.anyOf.contains(probe.replaces) && ended(other, ArtifactState::CommandMissing);
+        };
+        if (!probe.replaces.isEmpty() && adapted.contains(probe.replaces)
+            && ended(probe, ArtifactState::Collected) && std::ranges::any_of(probes, showsItIsMissing)) {
+            adapted = overridden(adapted, probe.commands);
+        }
+    }
+    return adapted;
+}
+
 QString TextRenderer::commandForNode(const QString &command, const QString &node) const
 {
     const Distribution &there = m_facts.distribution(node);
-    const QString adapted = there.adaptedCommand(command);
+    const QString adapted = adaptedCommand(command, node);
     return missingPrerequisite(adapted, node).isEmpty() ? there.filled(adapted) : QString();
 }
 
@@ -429,7 +449,6 @@ QVector<TextRenderer::FilledCommand> TextRenderer::fillCommands(const QVector<Fi
                                                                 const QString &node, const QString &component,
                                                                 const EvidenceSet &evidenceSet) const
 {
-    const Distribution &there = m_facts.distribution(node);
     // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
     const auto hasGap = [&](QString command) {
         // Only its owner knows the image or the password that an application needs.
@@ -443,7 +462,7 @@ QVector<TextRenderer::FilledCommand> TextRenderer::fillCommands(const QVector<Fi
     QVector<FilledCommand> commands;
     bool isIncomplete = false;
     for (const FixStep &step : steps) {
-        const QString command = there.adaptedCommand(step.command);
+        const QString command = adaptedCommand(step.command, node);
         FilledCommand &filled = commands.emplace_back(FilledCommand{{}, missingPrerequisite(command, node)});
         if (hasGap(command)) {
             isIncomplete = isIncomplete || !step.risk.isEmpty();

@@ -68,6 +68,8 @@ public:
     Evidence evidence(const LogEvidence &seen) const;
 
 private:
+    /// For the distribution and the programs of the node; placeholders stay unexpanded.
+    QString adaptedCommand(const QString &command, const QString &node) const;
     /// Braces around any other name are shell syntax.
     bool isPlaceholder(const QString &name) const;
     QString substitute(const QString &text, const std::function<QString(const QString &)> &valueOf) const;

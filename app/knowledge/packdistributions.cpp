@@ -37,21 +37,6 @@ QMap<QString, QString> readLocations(const Cursor &at)
     return places;
 }
 
-QVector<CommandOverride> readOwnCommands(const Cursor &distribution)
-{
-    QVector<CommandOverride> commands;
-    for (const Cursor &at : distribution.items("commands")) {
-        if (!at.object({"match", "replacement"})) {
-            continue;
-        }
-        commands.append({at.text("match", Presence::Required), at.text("replacement", Presence::Required)});
-        if (const QRegularExpression usual(commands.last().usual); !usual.isValid()) {
-            at.child("match").error(usual.errorString());
-        }
-    }
-    return commands;
-}
-
 Distribution::Tried readTestedLevel(const Cursor &at)
 {
     using enum Distribution::Tried;
@@ -62,6 +47,21 @@ Distribution::Tried readTestedLevel(const Cursor &at)
 }
 
 } // namespace
+
+QVector<CommandOverride> readOverrides(const Cursor &owner)
+{
+    QVector<CommandOverride> commands;
+    for (const Cursor &at : owner.items("commands")) {
+        if (!at.object({"match", "replacement"})) {
+            continue;
+        }
+        commands.append({at.text("match", Presence::Required), at.text("replacement", Presence::Required)});
+        if (const QRegularExpression usual(commands.last().usual); !usual.isValid()) {
+            at.child("match").error(usual.errorString());
+        }
+    }
+    return commands;
+}
 
 void PackLoader::readDistribution(const Cursor &at)
 {
@@ -76,7 +76,7 @@ void PackLoader::readDistribution(const Cursor &at)
     result.words = at.texts("words");
     result.without = at.texts("without");
     result.exemptions = at.texts("exemptions");
-    result.commands = readOwnCommands(at);
+    result.commands = readOverrides(at);
     result.tried = readTestedLevel(at);
     if (at.require("places")) {
         result.places = readLocations(at.child("places"));

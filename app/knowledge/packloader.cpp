@@ -246,9 +246,10 @@ ExpressionPtr PackLoader::expression(const Cursor &at, const char *key)
 
 void PackLoader::readProbe(const Cursor &at)
 {
-    if (!at.object({"id", "component", "wave", "title", "ask", "suggest", "run", "seconds", "kilobytes",
-                    "keep", "privilege", "anyOf", "syntax", "paths", "recognize", "when", "writer",
-                    "clusterWide"})) {
+    if (!at.object({"id",     "component", "wave",      "title",    "ask",       "suggest",
+                    "run",    "seconds",   "kilobytes", "keep",     "privilege", "anyOf",
+                    "syntax", "paths",     "recognize", "when",     "writer",    "clusterWide",
+                    "quoted", "composed",  "replaces",  "commands", "lane"})) {
         return;
     }
     Probe result;
@@ -278,6 +279,11 @@ void PackLoader::readProbe(const Cursor &at)
     result.anyOf = at.texts("anyOf");
     result.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
     result.paths = paths(at, "paths");
+    result.lane = at.text("lane");
+    result.quoted = pattern(at, "quoted");
+    result.composed = pattern(at, "composed");
+    result.replaces = at.text("replaces");
+    result.commands = readOverrides(at);
     result.recognize = pattern(at, "recognize");
     if (const QString mistake = validationError(at, result.recognize); !mistake.isEmpty()) {
         at.child("recognize").error(mistake);

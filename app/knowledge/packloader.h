@@ -64,6 +64,9 @@ bool isAction(const Cursor &at);
 /// The kinds of objects that a fix is written for, with globs for their names and values.
 QVector<Fault> readObjectSelectors(const Cursor &at);
 
+/// The `commands` of a distribution or a probe.
+QVector<CommandOverride> readOverrides(const Cursor &owner);
+
 /// Appends to `items`, which has those of the packs before it.
 void readStateItems(const Cursor &pack, PackLintInfo &notes, QVector<StateItem> &items);
 

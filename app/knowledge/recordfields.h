@@ -46,12 +46,11 @@ inline constexpr auto kFields<Component> = recordfields::all(
     &Component::card, &Component::impact, &Component::impactOrder);
 
 template <>
-inline constexpr auto kFields<Probe> = recordfields::all(&Probe::id, &Probe::component, &Probe::wave,
-                                                         &Probe::run, &Probe::seconds, &Probe::bytes,
-                                                         &Probe::keep, &Probe::privilege, &Probe::anyOf,
-                                                         &Probe::syntax, &Probe::title, &Probe::ask,
-                                                         &Probe::suggest, &Probe::paths, &Probe::recognize,
-                                                         &Probe::writer, &Probe::isClusterWide);
+inline constexpr auto kFields<Probe> = recordfields::all(
+    &Probe::id, &Probe::component, &Probe::wave, &Probe::run, &Probe::seconds, &Probe::lane, &Probe::bytes,
+    &Probe::keep, &Probe::privilege, &Probe::anyOf, &Probe::syntax, &Probe::title, &Probe::ask,
+    &Probe::suggest, &Probe::paths, &Probe::recognize, &Probe::quoted, &Probe::composed, &Probe::replaces,
+    &Probe::commands, &Probe::writer, &Probe::isClusterWide);
 
 template <>
 inline constexpr auto kFields<ProvenanceRule> = recordfields::all(&ProvenanceRule::in, &ProvenanceRule::line,

@@ -32,7 +32,28 @@ QStringList messagesOf(const QStringList &lines, bool isLogged)
     // Structured logs escape the quotes inside a value. In a configuration file, the escapes may be the
     // fault.
     static const QRegularExpression escapedQuote(QStringLiteral("\\\\+\""));
-    return isLogged ? messages.replaceInStrings(escapedQuote, QStringLiteral("\"")) : messages;
+    // The header of a JSON record, as zap writes it, and its stack trace.
+    static const QRegularExpression origin(QStringLiteral(
+        R"re((?:"(?:ts|caller|logger)":(?:"[^"]*"|[\d.]+),)+|,"stacktrace":"(?:[^"\\]|\\.)*+"?)re"));
+    return isLogged ? messages.replaceInStrings(origin, QStringLiteral(" … "))
+                          .replaceInStrings(escapedQuote, QStringLiteral("\""))
+                    : messages;
+}
+
+/// See Probe::quoted and Probe::composed.
+QString quotedPart(const QString &line, const Probe &probe, const Phrases &phrases)
+{
+    QStringList parts;
+    for (auto found = QRegularExpression(probe.quoted).globalMatch(line);
+         !probe.quoted.isEmpty() && found.hasNext();) {
+        parts += found.next().capturedTexts().mid(1);
+    }
+    if (const QString quoted = joinedNonEmpty(parts, u" … "); !quoted.isEmpty()) {
+        return quoted;
+    }
+    return !probe.composed.isEmpty() && line.contains(QRegularExpression(probe.composed))
+        ? markedAsComputed(line, phrases)
+        : line;
 }
 
 } // namespace
@@ -209,6 +230,10 @@ Quote CaseFormatter::quote(const Evidence &evidence) const
                  messagesOf(shownLines(evidence, m_phrases).mid(0, kQuotedLines), isLogged),
                  {},
                  evidence};
+    if (probe && !isPasted(source.node)) {
+        result.lines =
+            mapped(result.lines, [&](const QString &line) { return quotedPart(line, *probe, m_phrases); });
+    }
     if (result.what.isEmpty()) {
         result.what = probeTitle(source.probe);
     }

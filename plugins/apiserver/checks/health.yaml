@@ -110,6 +110,7 @@ probes:
     component: apiserver
     writer: control-plane
     title: kube-apiserver livez and readyz (verbose)
+    lane: triage
     ask: kubectl get --raw '/readyz?verbose'
     run: !file health.sh
     seconds: 19

@@ -325,6 +325,7 @@ probes:
     suggest: false
     writer: root
     title: kube-apiserver manifest and referenced files
+    lane: triage
     ask: cat {path.manifests}/kube-apiserver.yaml
     run: !file manifest.sh
     kilobytes: 64

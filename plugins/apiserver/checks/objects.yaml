@@ -41,6 +41,7 @@ probes:
     writer: control-plane
     wave: 2
     title: 'Cluster objects: aggregated APIs, webhooks, node pod CIDRs, join data'
+    lane: api-cluster
     ask: kubectl get nodes -o wide; kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations,apiservices
     suggest: false
     run: !file objects.sh

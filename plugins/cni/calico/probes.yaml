@@ -5,6 +5,7 @@ probes:
     wave: 2
     when: &calico cni.agent-network is calico or cni.network is calico
     title: 'Felix, Typha, and BIRD status'
+    composed: '^(?:process|pod|local|readiness|waiting|sessions?|typha-connection|\w+-routes) '
     ask: 'curl -s localhost:9099/readiness; calicoctl node status'
     run: !file node.sh
     privilege: root
@@ -16,6 +17,7 @@ probes:
     wave: 2
     when: *calico
     title: 'Calico resources'
+    composed: '^[a-z]'
     ask: 'kubectl get ippools.crd.projectcalico.org -o yaml'
     run: |
       {use:api-reader}
@@ -32,6 +34,8 @@ probes:
     wave: 2
     when: *calico
     title: 'API access of the Calico CNI plugin'
+    quoted: '^access \S+ (.+)'
+    composed: '^access '
     ask: 'kubectl --kubeconfig {path.cni-config}/calico-kubeconfig get clusterinformations'
     run: !file access.sh
     privilege: root

@@ -165,6 +165,7 @@ probes:
     suggest: false
     writer: root
     title: etcd manifest, files, and unit
+    lane: triage
     ask: cat {path.manifests}/etcd.yaml
     run: !file manifest.sh
     kilobytes: 64

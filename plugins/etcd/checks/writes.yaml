@@ -8,6 +8,8 @@ probes:
     suggest: false
     writer: control-plane
     title: Current etcd write latency
+    lane: etcd-writes
+    wave: 2
     ask: curl -s http://127.0.0.1:2381/metrics | grep etcd_disk_wal_fsync
     run: !file writes.sh
     seconds: 14

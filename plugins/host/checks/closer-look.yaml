@@ -5,6 +5,8 @@ probes:
     writer: root
     wave: 2
     title: Cluster processes suspended by a signal
+    quoted: '^lock (.+)'
+    composed: ' is in state '
     ask: ps -eo pid,stat,comm | grep ' [Tt]'
     run: !file suspended.sh
     kilobytes: 8

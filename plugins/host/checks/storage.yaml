@@ -159,6 +159,7 @@ probes:
     component: host
     writer: root
     title: Kubernetes data disks and their status
+    composed: '^(?:[a-z]+-)+[a-z]+ '
     ask: lsblk -o NAME,SIZE,RO,STATE,MOUNTPOINT; dmesg | grep -i 'i/o error'
     run: !file storage.sh
     kilobytes: 32

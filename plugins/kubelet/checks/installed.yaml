@@ -121,6 +121,7 @@ probes:
     suggest: false
     writer: root
     title: Installed Kubernetes components
+    lane: triage
     ask: command -v kubelet kubeadm kubectl; ls {path.kubernetes}
     run: !file installed.sh
     kilobytes: 16

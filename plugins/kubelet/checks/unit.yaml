@@ -54,6 +54,7 @@ probes:
     component: kubelet
     writer: root
     title: kubelet service
+    lane: triage
     ask: systemctl status {unit.kubelet} --no-pager -l
     run: TZ=UTC0 systemctl show {unit.kubelet}.service -p Id,LoadState,ActiveState,SubState,UnitFileState,Result,NRestarts,MainPID,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,ExecMainExitTimestamp,ActiveEnterTimestamp,InactiveEnterTimestamp
     anyOf: [systemctl]

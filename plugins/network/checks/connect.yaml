@@ -45,6 +45,8 @@ probes:
     component: network
     writer: root
     title: Connectivity to cluster ports from this node
+    quoted: '^way (.+)|^connect \S+ (\S+) \S+ (.+)'
+    composed: '^connect '
     ask: 'grep server: {path.kubelet-kubeconfig}; nc -vz -w 3 HOST 6443'
     run: !file connect.sh
     seconds: 12

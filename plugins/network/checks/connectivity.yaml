@@ -115,6 +115,7 @@ probes:
     writer: root
     wave: 3
     title: 'Links, routes and rules of the node and the tested pods'
+    quoted: '^\d+ (?:link ([^\\]+)|\S+ (.+))'
     ask: ip -d link; ip rule; ip route show table all; nft list ruleset
     suggest: false
     run: !file connectivity-state.sh

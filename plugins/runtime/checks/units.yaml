@@ -97,6 +97,7 @@ probes:
     component: runtime
     writer: root
     title: Container runtime services
+    lane: triage
     ask: systemctl status containerd --no-pager -l
     run: !file units.sh
     anyOf: [systemctl]

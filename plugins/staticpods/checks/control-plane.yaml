@@ -9,6 +9,7 @@ probes:
     suggest: false
     writer: root
     title: Control plane role detection
+    lane: triage
     ask: ls -l {path.manifests}
     run: !file control-plane.sh
     privilege: root

@@ -22,6 +22,7 @@ probes:
     wave: 2
     clusterWide: true
     title: API objects
+    lane: api-objects
     ask: kubectl get nodes,pods,events,services,pvc,pv,storageclasses,deployments,statefulsets -A -o json
     suggest: false
     run: |

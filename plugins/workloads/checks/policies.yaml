@@ -20,6 +20,7 @@ probes:
     writer: control-plane
     wave: 2
     title: Default roles and the objects of cluster DNS
+    lane: api-cluster
     ask: kubectl -n kube-system get clusterrolebindings,serviceaccounts,services,deployments,daemonsets
     run: |
       {use:api-reader}

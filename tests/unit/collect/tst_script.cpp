@@ -103,6 +103,10 @@ private slots:
         probes[0].seconds = probes[8].seconds = 20;
         QCOMPARE(lanesOf(probes, limits), (QVector<Lane>{{1, 2, 4, 5, 6, 7}, {0, 3, 8}}));
         QVERIFY(lanesOf(probes.mid(0, 1), limits).isEmpty());
+        probes[2].lane = probes[8].lane = QStringLiteral("a");
+        probes[4].lane = QStringLiteral("b");
+        QVERIFY(scriptWave("n", probes, limits).endsWith("gn_wave 4 60 3,9 5 2,6,7,8 1,4\n"));
+        QCOMPARE(lanesOf(probes, limits).size(), 3);
         limits.laneSeconds = 0;
         QVERIFY(scriptWave("n", probes, limits).endsWith("gn_wave 4 60 1 2 3 4 5 6 7 8 9\n"));
     }
