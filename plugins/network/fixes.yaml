@@ -43,6 +43,7 @@ fixes:
         - not firewall.unit[firewalld] is active and not firewall.ufw is active
         - any:
             - firewall.forward-drops exists
+            - connectivity.drop-evidence[firewall] is "hook input policy drop"
             - firewall.blocks[6443] exists and network.port-listening[6443] exists
             - firewall.blocks[2379] exists and network.port-listening[2379] exists
             - firewall.blocks[2380] exists and network.port-listening[2380] exists
@@ -56,7 +57,12 @@ fixes:
     risk: high
     actions:
       - {use: allow-cluster-in-iptables, if: 'firewall.blocks matches "^(?:-A |INPUT policy )"'}
-      - {use: allow-cluster-in-nftables, if: 'firewall.blocks exists and not firewall.blocks matches "^(?:-A |INPUT policy )"'}
+      - use: allow-cluster-in-nftables
+        if:
+          any:
+            - firewall.blocks exists and not firewall.blocks matches "^(?:-A |INPUT policy )"
+            # Only a network test shows it.
+            - firewall.blocks does not exist and firewall.forward-drops does not exist
       - {use: forward-pods-in-iptables, if: firewall.forward-drops exists}
     verify: cluster-traffic-passes
 

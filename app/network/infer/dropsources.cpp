@@ -34,6 +34,9 @@ public:
         if (m_drop.evidence.startsWith(u"-P ")) {
             add(StateProbe, start, u" :%1 DROP "_s.arg(m_drop.evidence.section(u' ', 1, 1)));
         }
+        if (m_drop.evidence.endsWith(u" policy drop")) {
+            addNftChain(start + u"nftables "_s);
+        }
         if (m_drop.counter) {
             add(AfterProbe, u"after "_s, m_drop.evidence);
         }
@@ -68,8 +71,35 @@ private:
                           || add(StateProbe, start, u" %1"_s.arg(m_drop.location.section(u' ', -1))));
     }
 
-    /// Adds the first line that begins with `start` and contains `text`, however it is spaced.
+    /// Its policy, and the ports that it opens instead. The location is "nftables FAMILY TABLE CHAIN".
+    void addNftChain(const QString &start)
+    {
+        const QStringList words = m_drop.location.section(u',', 0, 0).split(u' ');
+        const int table =
+            lineOf(StateProbe, start + u"table "_s, u" %1 %2 {"_s.arg(words.value(1), words.value(2)), 0);
+        const int chain = lineOf(StateProbe, start + u"chain "_s, u" %1 {"_s.arg(words.value(3)), table);
+        const int end = lineOf(StateProbe, start + u'}', {}, chain);
+        for (const QString &text : {u" policy drop"_s, u" udp dport "_s, u" tcp dport "_s}) {
+            if (const int line = lineOf(StateProbe, start, text, chain);
+                table > 0 && chain > 0 && line > 0 && line < end) {
+                m_found.append({m_drop.node, StateProbe, {}, line, line});
+            }
+        }
+    }
+
     bool add(QLatin1String probe, const QString &start, const QString &text)
+    {
+        const int line = lineOf(probe, start, text, 0);
+        if (const SourceRef source{m_drop.node, probe, {}, line, line};
+            line > 0 && !m_found.contains(source)) {
+            m_found << source;
+        }
+        return line > 0;
+    }
+
+    /// The first line after `after` that begins with `start` and contains `text`, however it is spaced; else
+    /// 0.
+    int lineOf(QLatin1String probe, const QString &start, const QString &text, int after) const
     {
         const Artifact *artifact = m_case.artifact(m_drop.node, probe);
         const QByteArray wanted = text.toUtf8();
@@ -78,14 +108,12 @@ private:
         for (QByteArray line : artifact ? artifact->output.split('\n') : QByteArrayList()) {
             ++number;
             // A tenant can write the comment of a rule in its pod.
-            if (line.startsWith(prefix) && (m_drop.pid == 0 || !line.contains("comment"))
+            if (number > after && line.startsWith(prefix) && (m_drop.pid == 0 || !line.contains("comment"))
                 && line.replace('\\', ' ').simplified().contains(wanted)) {
-                const SourceRef source{m_drop.node, probe, {}, number, number};
-                m_found += m_found.contains(source) ? QVector<SourceRef>() : QList{source};
-                return true;
+                return number;
             }
         }
-        return false;
+        return 0;
     }
 
     const Case &m_case;

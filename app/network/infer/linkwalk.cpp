@@ -299,11 +299,12 @@ void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packe
     const int mtu = device.get("mtu").toInt();
     if (!walk.isReply && packet.size > mtu
         && (!isInbound || (device.isEthernet() && device.kind != u"bridge"))) {
-        const int inner = packet.inner ? packet.inner->size : packet.size;
-        walk.addObserved(at, "link-mtu", device.name,
-                         u"mtu %1 < pod mtu %2"_s.arg(mtu).arg(inner)
-                             + (packet.inner ? u" + VXLAN %1"_s.arg(packet.size - inner) : QString()))
-            .isInbound = isInbound;
+        const QString needed = packet.inner ? u"%1 (pod mtu %2 + VXLAN %3)"_s.arg(packet.size)
+                                                  .arg(packet.inner->size)
+                                                  .arg(packet.size - packet.inner->size)
+                                            : u"pod mtu %1"_s.arg(packet.size);
+        walk.addObserved(at, "link-mtu", device.name, u"mtu %1 < %2"_s.arg(mtu).arg(needed)).isInbound =
+            isInbound;
     }
     if (const QString master = device.get("master");
         isInbound && (device.isVxlan() || at.isPod()) && !master.isEmpty()) {

@@ -16,7 +16,8 @@ explains: [calico-ipam, typha]
 prior: 0.3
 decidedBy: [calico.resources]
 steps:
-  - text: 'Finish the migration or IPAM cleanup, then run calicoctl datastore migrate unlock.'
+  - text: 'Finish the migration or IPAM cleanup, then unlock the datastore.'
+    command: calicoctl datastore migrate unlock
 sources:
   - https://docs.tigera.io/calico/latest/reference/calicoctl/datastore/migrate/unlock
 

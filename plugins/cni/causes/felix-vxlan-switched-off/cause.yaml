@@ -13,7 +13,7 @@ supports:
 decidedBy: [cni.agent-log]
 steps:
   - text: Set vxlanEnabled to true in the FelixConfiguration, or remove the field.
-    command: 'kubectl get felixconfiguration default -o yaml'
+    command: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"vxlanEnabled":true}}'''
 sources:
   - https://docs.tigera.io/calico/latest/reference/resources/felixconfig
 

@@ -13,6 +13,12 @@ proof: calico.typha-service exists and given calico.typha-replicas above 0
 prior: 0.3
 decidedBy: [calico.resources]
 steps:
-  - text: 'Restore Service calico-typha from the manifest of your Calico release.'
+  - text: 'If the selector of Service calico-typha is wrong, set it to the label of the Typha pods.'
+    command: kubectl -n {calico.typha-namespace} set selector service calico-typha k8s-app=calico-typha
+    risk: 'The current selector is replaced.'
+  - text: 'Otherwise restore the Service from the manifest of your Calico release.'
 sources:
   - https://docs.tigera.io/calico/latest/reference/typha/overview
+
+facts:
+  calico.typha-namespace: {type: text, from: [calico.resources], pattern: '^typha \d+ of \d+ (?P<value>\S+)'}

@@ -13,5 +13,12 @@ prior: 0.3
 explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
-  - text: 'Raise this MTU, or lower the CNI MTU and recreate the pods.'
+  - text: 'If the network between the nodes carries larger packets, raise this MTU, also in the network configuration of {node}.'
+    command: ip link set dev {connectivity.small-link} mtu {connectivity.needed-mtu}
+    risk: 'Packets that the network cannot carry are lost. To undo it, set the previous MTU.'
+  - text: 'Otherwise lower the MTU in the CNI configuration, and recreate the pods.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-link.8.html']
+
+facts:
+  connectivity.small-link: {type: text, from: [connectivity.results], pattern: '^drop link-mtu [^|\n]+\| (?P<value>[\w.-]+) \| mtu '}
+  connectivity.needed-mtu: {type: int, from: [connectivity.results], pattern: '^drop link-mtu .*\| mtu \d+ < (?:pod mtu )?(?P<value>\d+)(?:$| \()'}
