@@ -36,8 +36,8 @@ components:
       - {component: apiserver, otherNodes: true, why: 'Typha watches the API server for all nodes.'}
     card:
       icon: proxy
-      lane: control-plane
-      row: 6
+      lane: networking
+      row: 8
       status:
         - {if: 'check calico.typha is failed', degraded: 'Not ready'}
         - {if: 'check calico.typha is healthy', healthy: 'Ready'}
@@ -59,7 +59,7 @@ components:
       - {component: apiserver, otherNodes: true, why: 'calico-node registers the node through the API server.'}
     card:
       icon: cube
-      lane: runtime
+      lane: networking
       row: 5
       status:
         - {if: 'check calico.init is failed', failed: 'Init container failed'}
@@ -80,7 +80,7 @@ components:
     card:
       icon: firewall
       lane: networking
-      row: 5
+      row: 6
       status:
         - {if: 'calico.process[felix] is not running', failed: 'Not running'}
         - {if: 'check calico.felix is failed', degraded: 'Not ready'}
@@ -99,7 +99,7 @@ components:
     card:
       icon: tunnel
       lane: networking
-      row: 6
+      row: 7
       status:
         - {if: 'calico.process[bird] is not running', failed: 'Not running'}
         - {if: 'calico.peer-down exists', degraded: 'Session down'}
@@ -116,7 +116,7 @@ components:
       - {component: apiserver, otherNodes: true, why: 'IP pools and blocks are stored in the API server.'}
     card:
       icon: database
-      lane: runtime
-      row: 6
+      lane: networking
+      row: 9
       status:
         - {if: 'calico.pool-cidr exists', healthy: '{calico.pool-cidr}'}
