@@ -88,11 +88,11 @@ const Distribution &distributionFor(const QString &text, const CauseRule &cause,
 }
 
 /// A runbook is about no particular node, so {cni.winner} becomes WINNER, like an unknown value in a
-/// diagnosis. Braces of the shell, awk and kubectl stay.
+/// diagnosis, and {runtime.name} becomes RUNTIME. Braces of the shell, awk and kubectl stay.
 QString withoutPlaceholders(const QString &text, const CauseRule &cause, const KnowledgeBase &knowledge)
 {
-    static const QRegularExpression value(
-        QStringLiteral(R"((?<!\$)\{(?|(node|component|subject|file)|(?:[a-z][\w-]*\.)+([\w-]+))\})"));
+    static const QRegularExpression value(QStringLiteral(
+        R"((?<!\$)\{(?|(node|component|subject|file)|(?!your\.)([a-z][\w-]*)\.name|(?:[a-z][\w-]*\.)+([\w-]+))\})"));
     QString shown = distributionFor(text, cause, knowledge).filled(text);
     for (auto found = value.match(shown); found.hasMatch(); found = value.match(shown)) {
         shown.replace(found.capturedStart(), found.capturedLength(), found.captured(1).toUpper());
