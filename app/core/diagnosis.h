@@ -288,6 +288,7 @@ struct WorkloadCoverage {
     int pods = 0; ///< that were checked
     int startingPods = 0;
     QStringList unread; ///< resources whose lists were forbidden or cut off: "pods"
+    bool isEmpty = false; ///< not one object was read
     QVector<FailureGroup> groups; ///< the most important first
     int gradedGroups = 0; ///< only these, at the beginning, are also findings and causes
 };

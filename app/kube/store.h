@@ -77,6 +77,7 @@ public:
     /// are `isLive`, they may be much older, and the newest heartbeat or event stands in for the present.
     explicit Store(QByteArray lines, const QDateTime &readAt = {}, bool isLive = false);
 
+    bool isEmpty() const { return m_byKind.isEmpty(); }
     const Object *find(const Ref &ref) const { return m_byRef.value(ref.text()); }
     /// In all namespaces if `space` is empty. In the order of the text.
     Objects all(const QString &kind, const QString &space = {}) const;

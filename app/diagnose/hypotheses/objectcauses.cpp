@@ -115,7 +115,9 @@ ObjectCauses::ObjectCauses(RuleEvaluator &eval, const ErrorCatalog &catalog)
     const QString focus = eval.facts().record(m_source)->api.value_or(ApiSource()).focus;
     const kube::Analysis analysis =
         kube::analyze(*m_store, kube::Ref::fromText(focus), stalledNodes(eval.facts()));
-    m_coverage = {m_source, focus, analysis.pods, analysis.startingPods, m_store->unfinishedLists(), {}, 0};
+    m_coverage = {
+        m_source, focus, analysis.pods, analysis.startingPods, m_store->unfinishedLists(), m_store->isEmpty(),
+        {},       0};
     QHash<QString, qsizetype> places;
     for (const kube::Failure &failure : analysis.failures) {
         if (const auto group = groupOf(failure)) {

@@ -130,13 +130,10 @@ QString HeadlineWriter::caveat() const
                && hasIncompleteOutput(diagnosis().coverage)) {
         parts << notCompleted();
     }
-    if (const QStringList unread = diagnosis().workloads.value_or(WorkloadCoverage()).unread;
-        !unread.isEmpty()) {
-        constexpr qsizetype kMaxNamed = 12;
-        parts
-            << (unread.size() > kMaxNamed
-                    ? say(QT_TRANSLATE_NOOP("report", "Could not read the API objects"))
-                    : say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1")).arg(unread.join(u", ")));
+    if (const auto &covered = diagnosis().workloads; covered && !covered->unread.isEmpty()) {
+        parts << (covered->isEmpty ? say(QT_TRANSLATE_NOOP("report", "Could not read the API objects"))
+                                   : say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1"))
+                                         .arg(m_words.list(covered->unread)));
     }
     if (const auto &covered = diagnosis().workloads;
         covered && covered->groups.size() > covered->gradedGroups && hasOnlyObjects(investigated())) {
