@@ -88,7 +88,7 @@ template <>
 inline constexpr auto
     kFields<GraphEdge> = recordfields::all(fieldOf("from", &GraphEdge::from), fieldOf("to", &GraphEdge::to),
                                            fieldOf("kind", &GraphEdge::kind),
-                                           fieldOf<FieldForm::IfSet>("why", &GraphEdge::why),
+                                           fieldOf<FieldForm::Omitted>("why", &GraphEdge::why),
                                            fieldOf<FieldForm::IfSet>("isPrimary", &GraphEdge::isPrimary));
 
 template <>
