@@ -8,7 +8,8 @@
 namespace gordian {
 
 namespace {
-constexpr int kDebounceMilliseconds = 120; // several artifacts of one wave make one diagnosis
+constexpr int kDebounceMilliseconds = 15; // the artifacts of one lane make one diagnosis
+constexpr int kPauseMilliseconds = 400; // between diagnoses of a case that is still being collected
 constexpr int kTimeoutMilliseconds = 1000; // then the other nodes' verdict is shown
 } // namespace
 
@@ -17,7 +18,6 @@ DiagnosisRunner::DiagnosisRunner(const DiagnosisEngine &diagnostician, QObject *
       m_diagnostician(diagnostician)
 {
     m_delay.setSingleShot(true);
-    m_delay.setInterval(kDebounceMilliseconds);
     connect(&m_delay, &QTimer::timeout, this, &DiagnosisRunner::startPending);
     connect(&m_watcher, &QFutureWatcher<DiagnosisEngine::Interim>::finished, this,
             &DiagnosisRunner::finishRun);
@@ -29,11 +29,19 @@ DiagnosisRunner::~DiagnosisRunner()
     m_watcher.waitForFinished();
 }
 
-void DiagnosisRunner::request(const Case &investigated)
+void DiagnosisRunner::request(const Case &investigated, Urgency urgency)
 {
     m_waiting = investigated;
-    if (!m_delay.isActive() && !m_isRunning) {
-        m_delay.start();
+    m_isInterim = urgency == Urgency::Interim;
+    schedule();
+}
+
+void DiagnosisRunner::schedule()
+{
+    const qint64 pause = m_isInterim && m_sinceRun.isValid() ? kPauseMilliseconds - m_sinceRun.elapsed() : 0;
+    const int delay = int(std::max<qint64>(kDebounceMilliseconds, pause));
+    if (m_waiting && !m_isRunning && (!m_delay.isActive() || delay < m_delay.remainingTime())) {
+        m_delay.start(delay);
     }
 }
 
@@ -70,9 +78,10 @@ void DiagnosisRunner::finishRun()
     if (wanted && !found.isComplete && !m_waiting) {
         m_waiting = judged;
     }
-    if (m_waiting) {
-        m_delay.start();
+    if (!judged.artifacts.isEmpty()) {
+        m_sinceRun.start();
     }
+    schedule();
     if (wanted) {
         emit diagnosed(found.diagnosis);
     }

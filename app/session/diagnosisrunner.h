@@ -10,6 +10,7 @@
 #include "core/diagnosis.h"
 #include "diagnose/diagnose.h"
 
+#include <QElapsedTimer>
 #include <QFutureWatcher>
 #include <QObject>
 #include <QTimer>
@@ -26,8 +27,9 @@ public:
     explicit DiagnosisRunner(const DiagnosisEngine &diagnostician, QObject *parent = nullptr);
     ~DiagnosisRunner() override;
 
+    enum class Urgency { Final, Interim /* more output is on its way */ };
     /// Deferred: rapid calls share one run.
-    void request(const Case &investigated);
+    void request(const Case &investigated, Urgency urgency = Urgency::Final);
     bool isBusy() const;
     /// Drops the pending request and discards the active run's result.
     void reset();
@@ -36,12 +38,15 @@ signals:
     void diagnosed(const gordian::Diagnosis &diagnosis);
 
 private:
+    void schedule();
     void startPending();
     void finishRun();
 
     const DiagnosisEngine &m_diagnostician;
     QFutureWatcher<DiagnosisEngine::Interim> m_watcher;
     QTimer m_delay;
+    QElapsedTimer m_sinceRun;
+    bool m_isInterim = false; ///< the latest request
     std::optional<Case> m_waiting;
     Case m_inProgress;
     bool m_isRunning = false; ///< until the result is emitted; the future ends earlier

@@ -602,7 +602,7 @@ void Investigation::Private::recordArtifact(Investigation &owner, const Artifact
     emit owner.artifactArrived(artifact.node, artifact.probe);
     // A lost packet means nothing until the last step has run; the nodes finish then, which requests one.
     if (!isNetworkTestOutput(artifact)) {
-        runner.request(investigated);
+        runner.request(investigated, DiagnosisRunner::Urgency::Interim);
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "progress/interimverdict.h"
 
+#include "session/log.h"
 #include "shared/currentnarrative.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
@@ -94,6 +95,11 @@ void InterimVerdict::refresh()
          ((whyIsCoverage ? headline.confidenceText : headline.subtitle()) + u'\n' + headline.also).trimmed());
     fill(m_symptoms, symptomsSoFar(reportedInfo));
     announce(safeText(QStringList{headline.caveat, m_what->text(), m_why->text()}.join(u'\n').trimmed()));
+    const bool showsFailure =
+        reportedInfo.situation == Situation::Cause || !reportedInfo.unexplained.isEmpty();
+    if (std::exchange(m_showsFailure, showsFailure) != showsFailure && showsFailure) {
+        qCInfo(sessionLog, "the first symptom is on screen");
+    }
     m_unreachable.clear();
     for (const UnreachableNode &node : reportedInfo.unreached) {
         m_unreachable << node.node;

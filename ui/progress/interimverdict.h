@@ -37,6 +37,7 @@ private:
     const Investigation &m_investigation;
     Language &m_language;
     HealthBadge *m_badge;
+    bool m_showsFailure = false;
     QStringList m_unreachable;
     TextLabel *m_caveat;
     TextLabel *m_what;
