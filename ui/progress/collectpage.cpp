@@ -208,7 +208,8 @@ QString CollectPage::remaining() const
     if (m_clock.isAtPrompt()) {
         return tr("waiting for your input");
     }
-    if (m_done == 0 || m_total <= m_done || elapsed() < kEtaDelayMs) {
+    // The first results include the login, and say little about the rest.
+    if (2 * m_done < m_total || m_total <= m_done || elapsed() < kEtaDelayMs) {
         return {};
     }
     const qint64 seconds = elapsed() * (m_total - m_done) / m_done / 1000;
