@@ -5,6 +5,7 @@
 
 #include "core/overallhealth.h"
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 
 #include <algorithm>
 
@@ -68,15 +69,11 @@ OverviewFormatter::OverviewFormatter(const ClusterOverview &overview, const Phra
 
 TableSpan OverviewFormatter::status(const NodeOverview &node) const
 {
-    if (node.isReady == false) {
-        return {QStringLiteral("NotReady"), Style::Status, Health::Failed};
-    }
-    if (node.isUnreachable && !isFaulty(node.health)) {
+    if (node.isUnreachable && !isFaulty(node.health) && node.isReady != false) {
         return {tr("Unreachable"), Style::Status, Health::Unknown};
     }
-    const bool isReady = node.isReady.has_value() && node.health == Health::Healthy;
-    const QString text = isReady ? QStringLiteral("Ready") : m_phrases.health(node.health);
-    return {text.left(1).toUpper() + text.mid(1), Style::Status, node.health};
+    const Health health = node.isReady == false ? Health::Failed : node.health;
+    return {withCapital(m_phrases.health(health)), Style::Status, health};
 }
 
 QString OverviewFormatter::uptime(qint64 seconds)
@@ -97,6 +94,7 @@ TableContent OverviewFormatter::nodes() const
                                  version.isEmpty() ? version : QStringLiteral("Kubernetes %1").arg(version)});
     table.placeholder = tr("No nodes have been checked.");
     table.columns = {{tr("Name")},
+                     {tr("Health")},
                      {tr("Status")},
                      {tr("Role")},
                      {tr("Address")},
@@ -112,6 +110,9 @@ TableContent OverviewFormatter::nodes() const
         row.toolTip = dotSeparated({node.name, node.address, node.os, node.runtime});
         row.cells = {textCell(node.name, Style::Name),
                      {status(node)},
+                     textCell(!node.isReady       ? QString()
+                                  : *node.isReady ? QStringLiteral("Ready")
+                                                  : QStringLiteral("NotReady")),
                      textCell(node.role == NodeRole::Unknown ? QString() : m_phrases.role(node.role)),
                      textCell(node.address, Style::Code),
                      textCell(version.isEmpty() ? node.version : QString()),

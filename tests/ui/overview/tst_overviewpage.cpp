@@ -129,7 +129,8 @@ void TestOverviewPage::healthyCluster()
     QVERIFY(open(m_healthy));
     verifyHeader(Health::Healthy);
     QVERIFY(m_page->findChild<QWidget *>(u"overviewDemo"_s)->isVisible());
-    QCOMPARE(cell(u"Nodes"_s, 4, 1), u"Ready"_s);
+    QCOMPARE(cell(u"Nodes"_s, 4, 1), u"Healthy"_s);
+    QCOMPARE(cell(u"Nodes"_s, 4, 2), u"Ready"_s);
     QCOMPARE(rows(u"Datastore"_s), 3);
     QCOMPARE(cell(u"Certificates"_s, 0, 2), u"364 days"_s);
     const QSignalSpy exports(m_page.get(), &OverviewPage::exportRequested);
@@ -163,7 +164,7 @@ void TestOverviewPage::partlyCheckedCluster()
     QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().at(1).status, u"2 of 3 healthy"_s);
     QCOMPARE(cell(u"Nodes"_s, 0, 0), u"cp3"_s);
     QCOMPARE(cell(u"Nodes"_s, 0, 1), u"Unreachable"_s);
-    QCOMPARE(cell(u"Nodes"_s, 0, 5), u"—"_s);
+    QCOMPARE(cell(u"Nodes"_s, 0, 6), u"—"_s);
 }
 
 void TestOverviewPage::rowsOpenByKeyboardAndMouse()
