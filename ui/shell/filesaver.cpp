@@ -50,6 +50,13 @@ void FileSaver::persistCase()
     }
 }
 
+void FileSaver::persistOnOutput()
+{
+    disconnect(m_awaitedOutput);
+    m_awaitedOutput = connect(&m_investigation, &Investigation::artifactArrived, this,
+                              &FileSaver::persistCase, Qt::SingleShotConnection);
+}
+
 void FileSaver::showSaved(const QString &path)
 {
     Recent::addFile(path);

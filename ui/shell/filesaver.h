@@ -21,6 +21,8 @@ public:
 
     /// Autosaves the case unless it already has a file.
     void persistCase();
+    /// The same, once a node answers: a failed connection is no case.
+    void persistOnOutput();
     void chooseCaseFile();
     void chooseScriptFile();
     void setLog(const SessionLog &log) { m_log = &log; }
@@ -37,6 +39,7 @@ private:
     Investigation &m_investigation;
     const Language &m_language;
     MessageBar &m_messages;
+    QMetaObject::Connection m_awaitedOutput;
     const SessionLog *m_log = nullptr;
     QStringList m_autosavePaths; ///< autosave files that are being created
     QStringList m_chosenPaths; ///< saves that the user asked for; only these are announced

@@ -316,7 +316,7 @@ void MainWindow::goTo(Page page)
 void MainWindow::collect(const QStringList &nodes)
 {
     loadPages();
-    m_saver->persistCase();
+    m_saver->persistOnOutput();
     if (page() == Page::Connect) {
         m_navigator->start();
     }
@@ -325,7 +325,7 @@ void MainWindow::collect(const QStringList &nodes)
 
 void MainWindow::collectFor(const CollectOptions &options, Page destination)
 {
-    m_saver->persistCase();
+    m_saver->persistOnOutput();
     goTo(Page::Collect);
     m_navigator->waitForPrompts();
     m_investigation.collect(options);
@@ -358,7 +358,7 @@ void MainWindow::collectAgain()
         m_connect->focusFirst();
         return;
     }
-    m_saver->persistCase();
+    m_saver->persistOnOutput();
     goTo(Page::Collect);
     m_navigator->waitForPrompts();
     m_investigation.collect(m_connect->options());

@@ -377,8 +377,8 @@ void TestPrompts::secretAppearsNowhere()
     QTest::keyClicks(fields().first(), QString::fromLatin1(secret));
     press("answerSecret");
     QTRY_VERIFY_WITH_TIMEOUT(isNodeLoggedIn(0), NodeTimeout);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_harness->investigation->filePath().isEmpty(), NodeTimeout);
     const QString saved = m_harness->investigation->filePath();
-    QVERIFY(!saved.isEmpty());
     m_harness->window->close();
     m_harness->window.reset();
     m_harness->investigation.reset(); // flushes writes
