@@ -28,7 +28,7 @@ const LayerMessages kLayers[] = {
      QT_TRANSLATE_NOOP("report",
                        "Fix the SSH config line shown below, or enter the node as user@address so the line "
                        "is not needed. Directives that may restrict access are never ignored. To use another "
-                       "config, run gordianctl --ssh-config FILE.")},
+                       "config, enter the node as ssh -F FILE NODE.")},
     {QT_TRANSLATE_NOOP("report", "Cannot resolve hostname %1"),
      QT_TRANSLATE_NOOP("report",
                        "Check the spelling, or use the node's IP address. If the name resolves only "
@@ -143,8 +143,8 @@ const RuleMessage kRules[] = {
     {"Match: ",
      QT_TRANSLATE_NOOP("report",
                        "Evaluating this SSH config line requires running a command, which Gordian does not "
-                       "do. Specify the settings explicitly (user@host:port, --jump), or use another config: "
-                       "gordianctl --ssh-config FILE.")},
+                       "do. Specify the settings explicitly (ssh -J JUMP -p PORT USER@HOST), or use another "
+                       "config (ssh -F FILE NODE).")},
     {"StrictHostKeyChecking", kAddManually},
     {"BatchMode", kAddManually},
     {"UserKnownHostsFile", kAddManually},

@@ -680,10 +680,6 @@
         <translation>Невозможно использовать конфигурацию SSH для %1</translation>
     </message>
     <message>
-        <source>Fix the SSH config line shown below, or enter the node as user@address so the line is not needed. Directives that may restrict access are never ignored. To use another config, run gordianctl --ssh-config FILE.</source>
-        <translation>Исправьте указанную ниже строку конфигурации SSH или задайте узел как user@address, чтобы обойтись без неё. Директивы, которые могут ограничивать доступ, никогда не игнорируются. Чтобы использовать другую конфигурацию, выполните gordianctl --ssh-config FILE.</translation>
-    </message>
-    <message>
         <source>Cannot resolve hostname %1</source>
         <translation>Не удалось разрешить имя %1</translation>
     </message>
@@ -1902,10 +1898,6 @@
     <message>
         <source>The inventory uses an unsupported connection method for this node. Specify the node directly, with its jump host if any (--jump), or define the connection in the SSH config.</source>
         <translation>Способ подключения к узлу, заданный в inventory, не поддерживается. Укажите узел напрямую, при необходимости с jump-хостом (--jump), или опишите подключение в конфигурации SSH.</translation>
-    </message>
-    <message>
-        <source>Evaluating this SSH config line requires running a command, which Gordian does not do. Specify the settings explicitly (user@host:port, --jump), or use another config: gordianctl --ssh-config FILE.</source>
-        <translation>Для проверки условия в этой строке конфигурации SSH нужно запустить команду, а Gordian этого не делает. Задайте параметры явно (user@host:port, --jump) или укажите другую конфигурацию: gordianctl --ssh-config FILE.</translation>
     </message>
     <message>
         <source>%1 is a nested archive. Extract it first.</source>
@@ -3251,6 +3243,26 @@
     <message>
         <source>Could not read the API objects</source>
         <translation>Не удалось прочитать объекты API</translation>
+    </message>
+    <message>
+        <source>Fix the SSH config line shown below, or enter the node as user@address so the line is not needed. Directives that may restrict access are never ignored. To use another config, enter the node as ssh -F FILE NODE.</source>
+        <translation>Исправьте указанную ниже строку конфигурации SSH или задайте узел как user@address, чтобы обойтись без неё. Директивы, которые могут ограничивать доступ, никогда не игнорируются. Чтобы использовать другую конфигурацию, задайте узел как ssh -F FILE NODE.</translation>
+    </message>
+    <message>
+        <source>Evaluating this SSH config line requires running a command, which Gordian does not do. Specify the settings explicitly (ssh -J JUMP -p PORT USER@HOST), or use another config (ssh -F FILE NODE).</source>
+        <translation>Для проверки условия в этой строке конфигурации SSH нужно запустить команду, а Gordian этого не делает. Задайте параметры явно (ssh -J JUMP -p PORT USER@HOST) или укажите другую конфигурацию (ssh -F FILE NODE).</translation>
+    </message>
+    <message>
+        <source>The webhook must be one URL that starts with https:// or http://.</source>
+        <translation>Вебхук должен быть одним URL, который начинается с https:// или http://.</translation>
+    </message>
+    <message>
+        <source>The webhook was not delivered (%2). New findings are sent once it works.</source>
+        <translation>Вебхук не доставлен (%2). Новые замечания будут отправлены, когда он заработает.</translation>
+    </message>
+    <message>
+        <source>Upload failed: %1</source>
+        <translation>Не удалось загрузить файл на узел: %1</translation>
     </message>
 </context>
 </TS>
