@@ -7,7 +7,7 @@ gordian_add_module(cli
             options/argumentchecks.cpp options/arguments.cpp options/commandline.cpp options/commandreference.cpp
     PLATFORM_SOURCES console.cpp interrupts.cpp
     LINK gordian_assistant gordian_session gordian_report gordian_demo
-    PRIVATE_LINK CLI11::CLI11 Qt6::Network)
+    PRIVATE_LINK CLI11::CLI11)
 # A per-file definition keeps the file out of the unity build: CLI11 is slow to compile, and on Windows it includes system headers.
 set_source_files_properties(options/commandline.cpp PROPERTIES COMPILE_DEFINITIONS CLI11_HAS_FILESYSTEM=0)
 

@@ -101,9 +101,10 @@ const LimitPhrase kBounds[] = {
                        "%2 is damaged or belongs to another cluster, and is ignored. The next healthy check "
                        "becomes the baseline."),
      false},
+    {"webhook-url",
+     QT_TRANSLATE_NOOP("report", "The webhook must be one URL that starts with https:// or http://."), false},
     {"webhook-failed",
-     QT_TRANSLATE_NOOP("report",
-                       "The webhook was not delivered (%2). The next check sends the findings again."),
+     QT_TRANSLATE_NOOP("report", "The webhook was not delivered (%2). New findings are sent once it works."),
      false},
     {"cluster-nodes",
      QT_TRANSLATE_NOOP("report", "Only nodes that are reached over SSH can be saved as a cluster."), false},

@@ -1062,10 +1062,6 @@ Run it? (yes/no)</source>
         <translation>укажите либо узлы, либо не более одного объекта, например pod/NAME; --context, --kubeconfig и --namespace к узлам не относятся</translation>
     </message>
     <message>
-        <source>%1 must contain one HTTP or HTTPS URL</source>
-        <translation>Файл %1 должен содержать один URL с HTTP или HTTPS</translation>
-    </message>
-    <message>
         <source>New: %1  [%2]</source>
         <translation>Новое: %1  [%2]</translation>
     </message>

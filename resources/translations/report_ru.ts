@@ -2929,10 +2929,6 @@
         <translation>Файл %2 повреждён или относится к другому кластеру и не учитывается. Эталоном станет следующая успешная проверка.</translation>
     </message>
     <message>
-        <source>The webhook was not delivered (%2). The next check sends the findings again.</source>
-        <translation>Вебхук не доставлен (%2). Следующая проверка отправит сведения снова.</translation>
-    </message>
-    <message>
         <source>Related to the failure</source>
         <translation>Связаны с отказом</translation>
     </message>

@@ -2,7 +2,7 @@ gordian_add_screen(connect
     SOURCES addnodespanel.cpp choicecard.cpp connectpage.cpp contextspanel.cpp demomenu.cpp discoveredpanel.cpp hostkeymodel.cpp
             hostkeyspanel.cpp nodedetail.cpp nodespanel.cpp othersourcespanel.cpp pastepanel.cpp
             howitworkspanel.cpp secretpanel.cpp loginoptions.cpp discoveredhosts.cpp recentpanel.cpp nodeeditor.cpp
-            hostfield.cpp clusterdialogs.cpp clusterrows.cpp clusterspanel.cpp clustertable.cpp
+            hostfield.cpp clusterdialogs.cpp clusterrows.cpp clusterspanel.cpp clustertable.cpp scheduleform.cpp
     LINK gordian_ui_shared gordian_session gordian_demo gordian_inventory gordian_transport Qt6::Concurrent)
 
 # Only the window offers these demos, so gordianctl does not carry them.

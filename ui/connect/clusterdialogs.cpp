@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connect/clusterdialogs.h"
 
+#include "connect/scheduleform.h"
 #include "session/clusters/schedule.h"
+#include "session/clusters/webhook.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
@@ -60,29 +62,18 @@ void ClusterDialogs::remove(const SavedCluster &cluster)
 
 void ClusterDialogs::schedule(const SavedCluster &cluster)
 {
-    const int current = cluster.schedule.minutes;
-    QMap<int, QString> choices{
-        {current, tr("Every %1").arg(m_language.phrases().duration(current * 60'000LL))}};
-    choices.insert(
-        {{0, tr("Off")}, {60, tr("Every hour")}, {6 * 60, tr("Every 6 hours")}, {24 * 60, tr("Every day")}});
-    auto *interval = new QComboBox;
-    interval->setObjectName(QStringLiteral("clusterSchedule"));
-    interval->setAccessibleName(tr("Scheduled checks"));
-    for (const auto &[minutes, text] : choices.asKeyValueRange()) {
-        interval->addItem(text, minutes);
-    }
-    interval->setCurrentIndex(interval->findData(current));
-    const auto apply = [this, interval, id = cluster.id](const QString &) {
-        const auto change = [&](SavedCluster &stored) {
-            setInterval(stored.schedule, interval->currentData().toInt(), QDateTime::currentDateTimeUtc());
-        };
-        return m_store.update(id, change).map([](const SavedCluster &) {});
+    auto *form = new ScheduleForm(
+        cluster,
+        readWebhookUrl(m_store.webhookFile(cluster.id)).value_or(QUrl()).toString(QUrl::FullyEncoded),
+        m_language);
+    const auto apply = [this, form, id = cluster.id](const QString &) {
+        return saveSchedule(m_store, id, form->schedule(), form->webhookUrl());
     };
     ask({tr("Scheduled checks of %1").arg(cluster.name),
          tr("They keep the baseline fresh and report each new finding once, while Gordian is open or in the "
             "tray. They never prompt and never fix."),
          tr("Save"), std::nullopt},
-        apply, interval);
+        apply, form);
 }
 
 void ClusterDialogs::silence(const SavedCluster &cluster)

@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "session/clusters/clusterchecker.h"
 #include "session/clusters/schedule.h"
+#include "session/clusters/webhook.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
@@ -80,12 +81,41 @@ void ScheduledChecks::attendTo(const QVector<SavedCluster> &clusters)
                     m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
                 });
         }
+        if (cluster.schedule.minutes > 0 && cluster.schedule.usesWebhook) {
+            sendToWebhook(cluster);
+        }
         if (isCheckDue(cluster, QDateTime::currentDateTimeUtc()) && m_pauses.value(cluster.id).hasExpired()) {
             m_pauses.insert(cluster.id, QDeadlineTimer(std::chrono::minutes(kMinScheduleMinutes)));
             m_checker.check({cluster.id}, networkTestsEnabled());
         }
     }
     setTrayVisible(hasSchedule && QSystemTrayIcon::isSystemTrayAvailable());
+}
+
+void ScheduledChecks::sendToWebhook(const SavedCluster &cluster)
+{
+    QDeadlineTimer &pause = m_webhookPauses[cluster.id];
+    if (!pause.hasExpired()
+        || newFindings(cluster, Channel::Webhook, QDateTime::currentDateTimeUtc()).isEmpty()) {
+        return;
+    }
+    pause.setRemainingTime(std::chrono::minutes(kMinScheduleMinutes));
+    const auto send = [id = cluster.id, directory = m_checker.store().directory(),
+                       language = m_language.code()] {
+        ClusterStore store(directory);
+        return readWebhookUrl(store.webhookFile(id)).and_then([&](const QUrl &url) {
+            // Read again: an earlier delivery may have ended since the list was read.
+            return store.read(id).and_then(
+                [&](const SavedCluster &now) { return sendNewFindings(store, now, url, language); });
+        });
+    };
+    onWorker(this, send, [this, id = cluster.id](const Result<void> &sent) {
+        if (sent) {
+            m_webhookPauses.remove(id);
+        } else {
+            m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(sent.error()));
+        }
+    });
 }
 
 void ScheduledChecks::setTrayVisible(bool isVisible)

@@ -37,12 +37,14 @@ public:
 private:
     void setTrayVisible(bool isVisible);
     void attendTo(const QVector<SavedCluster> &clusters);
+    void sendToWebhook(const SavedCluster &cluster);
     void notify(const QString &name, const QVector<CheckFinding> &found);
 
     ClusterChecker &m_checker;
     const Language &m_language;
     MessageBar &m_messages;
     QHash<QString, QDeadlineTimer> m_pauses; ///< by cluster: a check that cannot be recorded stays due
+    QHash<QString, QDeadlineTimer> m_webhookPauses; ///< by cluster: during a delivery, and after a failed one
     QHash<QString, QDateTime> m_announced; ///< by cluster: its check, in case that cannot be recorded
     int m_readings = 0; ///< of the store; only the latest one counts
     QMenu m_menu;

@@ -4,62 +4,21 @@
 #include "cli/commands/checkcommand.h"
 
 #include "cli/clitext.h"
-#include "cli/options/argumentchecks.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
 #include "core/untrustedfile.h"
 #include "session/clusters/clusterchecker.h"
 #include "session/clusters/schedule.h"
+#include "session/clusters/webhook.h"
 
 #include <QEventLoop>
 #include <QFile>
-#include <QNetworkAccessManager>
-#include <QNetworkReply>
 
 namespace gordian {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Empty without a file. No message quotes the URL.
-Result<QUrl> webhookIn(const QString &path)
-{
-    constexpr qint64 kMaxBytes = 4096;
-    QFile file(path);
-    return path.isEmpty()
-        ? QUrl()
-        : openForReading(file)
-              .and_then([&] { return readAtMost(file, kMaxBytes); })
-              .and_then([&](const QByteArray &text) -> Result<QUrl> {
-                  const QUrl url(QString::fromUtf8(text.trimmed()), QUrl::StrictMode);
-                  if (url.host().isEmpty() || (url.scheme() != u"https" && url.scheme() != u"http")) {
-                      return usageError(CliText::tr("%1 must contain one HTTP or HTTPS URL").arg(path));
-                  }
-                  return url;
-              });
-}
-
-Result<void> post(const QUrl &url, const QByteArray &message)
-{
-    constexpr int kTimeoutMs = 20'000;
-    QNetworkAccessManager network;
-    network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
-    network.setTransferTimeout(kTimeoutMs);
-    QNetworkRequest request(url);
-    request.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
-    const QNetworkReply *reply = network.post(request, message);
-    QEventLoop loop;
-    QObject::connect(reply, &QNetworkReply::finished, &loop, &QEventLoop::quit);
-    loop.exec();
-    if (const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-        status / 100 != 2) {
-        return failure(ErrorCode::Malformed,
-                       status > 0 ? u"HTTP %1"_s.arg(status) : reply->errorString().remove(url.path()),
-                       {{u"bound"_s, u"webhook-failed"_s}});
-    }
-    return {};
-}
 
 Result<QVector<SavedCluster>> clustersToCheck(const ClusterStore &store, const QStringList &names)
 {
@@ -120,7 +79,7 @@ ExitCode runScheduledChecks(const Arguments &arguments, const PluginHost &plugin
         terminal.say(Terminal::harmless(phrases.error(error)));
         hasError = true;
     };
-    const auto webhook = webhookIn(arguments.webhookFile);
+    const auto webhook = arguments.webhookFile.isEmpty() ? QUrl() : readWebhookUrl(arguments.webhookFile);
     const auto wanted =
         webhook.and_then([&](const QUrl &) { return clustersToCheck(store, arguments.targets); });
     if (!wanted) {
@@ -146,10 +105,12 @@ ExitCode runScheduledChecks(const Arguments &arguments, const PluginHost &plugin
             code = code == ExitCode::NoProblems ? exitCodeOf(cluster.history.value(0)) : code;
         }
         // Also for a check that the window has made, or whose delivery has failed.
-        if (!webhook->isEmpty() && (checked.contains(cluster.id) || cluster.schedule.minutes > 0)) {
-            reportNewFindings(store, cluster, Channel::Webhook, [&](const QVector<CheckFinding> &found) {
-                return post(*webhook, webhookMessage(cluster, found, phrases.language()));
-            }).map_error(tell);
+        if ((!webhook->isEmpty() || cluster.schedule.usesWebhook)
+            && (checked.contains(cluster.id) || cluster.schedule.minutes > 0)) {
+            (cluster.schedule.usesWebhook ? readWebhookUrl(store.webhookFile(cluster.id)) : webhook)
+                .and_then(
+                    [&](const QUrl &url) { return sendNewFindings(store, cluster, url, phrases.language()); })
+                .map_error(tell);
         }
     }
     if (!arguments.textfile.isEmpty()) {

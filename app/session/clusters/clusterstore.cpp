@@ -282,6 +282,7 @@ Result<void> ClusterStore::remove(const QString &id)
 {
     return whileLocked([&] {
         QFile file(pathOf(id));
+        QFile::remove(webhookFile(id));
         return snapshots(id).removeAll() && (!file.exists() || file.remove())
             ? Result<void>()
             : failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), pathOf(id)}});

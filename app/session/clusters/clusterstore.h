@@ -30,6 +30,8 @@ struct CheckSchedule {
     QDateTime since; ///< when that was set
     QStringList notified; ///< the current findings that were reported, and where
     QVector<Silence> silences;
+    bool reportsOnlyOutages = false;
+    bool usesWebhook = false; ///< its URL is a secret, and is in ClusterStore::webhookFile()
 };
 
 template <>
@@ -40,7 +42,9 @@ inline constexpr auto kFields<Silence> = recordfields::all(fieldOf("finding", &S
 template <>
 inline constexpr auto kFields<CheckSchedule> = recordfields::all(
     fieldOf("minutes", &CheckSchedule::minutes), fieldOf("since", &CheckSchedule::since),
-    fieldOf("notified", &CheckSchedule::notified), fieldOf("silences", &CheckSchedule::silences));
+    fieldOf("notified", &CheckSchedule::notified), fieldOf("silences", &CheckSchedule::silences),
+    fieldOf<FieldForm::IfSet>("onlyOutages", &CheckSchedule::reportsOnlyOutages),
+    fieldOf<FieldForm::IfSet>("webhook", &CheckSchedule::usesWebhook));
 
 struct SavedCluster {
     QString id; ///< its file name; survives renaming
@@ -82,6 +86,10 @@ public:
     Result<SavedCluster> update(const QString &id, const std::function<void(SavedCluster &)> &change);
     Result<void> remove(const QString &id);
     SnapshotStore snapshots(const QString &id) const;
+    QString webhookFile(const QString &id) const
+    {
+        return QStringLiteral("%1/%2.webhook").arg(m_directory, id);
+    }
 
 signals:
     void changed(); ///< through this object

@@ -84,7 +84,7 @@ QVector<CheckFinding> newFindings(const SavedCluster &cluster, Channel channel, 
     QVector<CheckFinding> found = cluster.history.value(0).findings;
     found.removeIf([&](const CheckFinding &each) {
         return cluster.schedule.notified.contains(markOf(channel, each.isOutage, each.id))
-            || silenceOf(cluster, each, now);
+            || silenceOf(cluster, each, now) || (cluster.schedule.reportsOnlyOutages && !each.isOutage);
     });
     return found;
 }
@@ -118,29 +118,6 @@ void forgetResolvedFindings(SavedCluster &cluster)
     cluster.schedule.notified.removeIf([&](const QString &mark) {
         return check.isComplete && !findBy(check.findings, mark.section(u' ', 2), &CheckFinding::id);
     });
-}
-
-QByteArray webhookMessage(const SavedCluster &cluster, const QVector<CheckFinding> &findings,
-                          const QString &language)
-{
-    const ClusterCheck check = cluster.history.value(0);
-    QString text = u"%1: %2"_s.arg(cluster.name, check.summary.in(language));
-    for (const CheckFinding &each : findings) {
-        text += u"\n- "_s + each.text.in(language);
-    }
-    // Pods can write parts of it, and must not be able to mention a channel or disguise a link.
-    text = text.toHtmlEscaped()
-               .replace(u"&quot;"_s, u"\""_s)
-               .replace(u'@', u"@\u200b"_s)
-               .replace(u"]("_s, u"] ("_s);
-    const auto finding = [&](const CheckFinding &each) {
-        return Json{{"id", each.id}, {"text", each.text.in(language)}, {"isOutage", each.isOutage}};
-    };
-    return compactJson({{"schema", "gordian.findings/1"},
-                        {"text", text},
-                        {"cluster", cluster.name},
-                        {"time", check.snapshot.time.toString(Qt::ISODate)},
-                        {"findings", jsonArray(findings, finding)}});
 }
 
 QByteArray prometheusText(const QVector<SavedCluster> &clusters, const QDateTime &now)

@@ -28,7 +28,7 @@ const Silence *silenceOf(const SavedCluster &cluster, const CheckFinding &findin
 /// Each gets a finding once, whichever process has checked the cluster.
 enum class Channel { Desktop, Terminal, Webhook };
 
-/// Those of the latest check that are neither reported nor silenced.
+/// Those of the latest check that the schedule asks for, and that are neither reported nor silenced.
 QVector<CheckFinding> newFindings(const SavedCluster &cluster, Channel channel, const QDateTime &now);
 /// Also forgets the silences that have ended.
 void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFinding> &reported,
@@ -40,9 +40,6 @@ Result<void> reportNewFindings(ClusterStore &store, const SavedCluster &cluster,
 /// Those that the latest check, if it is complete, no longer has. They are new if they come back.
 void forgetResolvedFindings(SavedCluster &cluster);
 
-/// With a member `text`, which the incoming webhooks of Slack, Mattermost and Rocket.Chat display.
-QByteArray webhookMessage(const SavedCluster &cluster, const QVector<CheckFinding> &findings,
-                          const QString &language);
 /// For the textfile collector of the node exporter. It has only the names of the clusters, and numbers.
 /// https://prometheus.io/docs/instrumenting/exposition_formats/
 QByteArray prometheusText(const QVector<SavedCluster> &clusters, const QDateTime &now);

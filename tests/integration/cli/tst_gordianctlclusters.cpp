@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "gordianctlrun.h"
 #include "support/sshdfixture.h"
+#include "support/webhookserver.h"
 
 #include <QJsonDocument>
 #include <QProcess>
@@ -55,25 +56,10 @@ void TestGordianctlClusters::savesChecksAndRemoves()
 void TestGordianctlClusters::aFindingReachesTheWebhookOnce()
 {
     // Prints its port and each request, and refuses the first one.
-    QProcess server;
-    server.start(QStringLiteral("python3"), {QStringLiteral("-uc"), QStringLiteral(R"(
-import http.server as h
-codes = [200, 200, 500]
-class Hook(h.BaseHTTPRequestHandler):
-    def do_POST(self):
-        print(self.rfile.read(int(self.headers["Content-Length"])).decode())
-        self.send_response(codes.pop())
-        self.end_headers()
-server = h.HTTPServer(("127.0.0.1", 0), Hook)
-print(server.server_port)
-server.serve_forever())")});
-    const auto stop = qScopeGuard([&] {
-        server.kill();
-        server.waitForFinished();
-    });
-    QTRY_VERIFY(server.canReadLine());
+    gordian::test::WebhookServer server;
+    QVERIFY(server.start({500, 200, 200}));
     const Gordianctl cli;
-    cli.write(QStringLiteral("hook"), "http://127.0.0.1:" + server.readLine().trimmed() + "/PLANTED");
+    cli.write(QStringLiteral("hook"), server.url().toUtf8());
     const auto run = [&](const QString &line) { return cli.run(line.split(u' ')); };
     const QString check = QStringLiteral("clusters check --webhook-file ") + cli.path(QStringLiteral("hook"));
     QCOMPARE(run(QStringLiteral("clusters add prod root@127.0.0.1:1")).code, 0);
@@ -84,8 +70,7 @@ server.serve_forever())")});
              refused.all());
     QCOMPARE(run(check).code, 0); // no check is due, but the delivery is
     QCOMPARE(run(check + QStringLiteral(" prod")).code, 2);
-    server.waitForReadyRead(1000);
-    QCOMPARE(server.readAll().count("gordian.findings/1"), 2);
+    QCOMPARE(server.messageCount(), 2);
 }
 
 void TestGordianctlClusters::rejectsMisuse_data()

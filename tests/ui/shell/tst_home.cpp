@@ -12,6 +12,7 @@
 #include "shared/pill.h"
 #include "shared/recent.h"
 #include "shell/scheduledchecks.h"
+#include "support/webhookserver.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
 
@@ -50,6 +51,7 @@ private slots:
     void stoppedChecksAreNotRecorded();
     void renamesAndRemovesByKeyboard();
     void aScheduledCheckRunsAndReportsOnce();
+    void aWebhookGetsTheTestAndEachFindingOnce();
     void aWarningCanBeSilencedWithAReason();
     void corruptFileIsReportedBesideTheOthers();
     void longTextsWrap();
@@ -323,6 +325,36 @@ void TestHome::aScheduledCheckRunsAndReportsOnce()
     QVERIFY(newFindings(checked, Channel::Desktop, QDateTime::currentDateTimeUtc()).isEmpty());
 }
 
+void TestHome::aWebhookGetsTheTestAndEachFindingOnce()
+{
+    test::WebhookServer server;
+    QVERIFY(server.start({500, 200, 200}));
+    ScheduledChecks checks(*m_harness->checker, *m_harness->words, window().messages());
+    save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
+    pressInTable(Qt::Key_J, Qt::ControlModifier);
+    m_harness->find<QComboBox>("clusterSchedule")->setCurrentText(QStringLiteral("Every hour"));
+    m_harness->find<QComboBox>("scheduleLevel")->setCurrentIndex(1);
+    m_harness->find<QComboBox>("scheduleChannel")->setCurrentIndex(1);
+    click("confirmCluster");
+    QVERIFY(m_harness->find<QLabel>("clusterDialogError")->text().contains(u"https://"));
+    m_harness->find<QLineEdit>("scheduleWebhook")->setText(server.url());
+    for (const char16_t *result : {u"HTTP 500", u"accepted"}) {
+        click("scheduleTest");
+        EVENTUALLY(m_harness->find<QLabel>("scheduleTestResult")->text().contains(QStringView(result)));
+    }
+    picture(QStringLiteral("webhook"));
+    click("confirmCluster");
+    EVENTUALLY(store().list().clusters.first().schedule.notified.join(u' ').contains(u"webhook outage"));
+    checks.startDueChecks();
+    QTest::qWait(500);
+    QCOMPARE(server.messageCount(), 3);
+    const SavedCluster saved = store().list().clusters.first();
+    QVERIFY(saved.schedule.reportsOnlyOutages);
+    QVERIFY(
+        !QFile::permissions(store().webhookFile(saved.id)).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    QVERIFY(store().remove(saved.id) && !QFile::exists(store().webhookFile(saved.id)));
+}
+
 void TestHome::aWarningCanBeSilencedWithAReason()
 {
     save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
@@ -344,6 +376,9 @@ void TestHome::aWarningCanBeSilencedWithAReason()
     };
     QCOMPARE(reported(0), 1);
     QCOMPARE(reported(2), 2);
+    QVERIFY(store().update(store().list().clusters.first().id,
+                           [](SavedCluster &cluster) { cluster.schedule.reportsOnlyOutages = true; }));
+    QCOMPARE(reported(2), 1);
 }
 
 void TestHome::corruptFileIsReportedBesideTheOthers()

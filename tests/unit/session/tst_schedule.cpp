@@ -4,6 +4,7 @@
 // Scheduled checks: when they are due, what they report, and the snapshots that they keep.
 
 #include "session/clusters/schedule.h"
+#include "session/clusters/webhook.h"
 
 #include <QDirIterator>
 #include <QProcess>
