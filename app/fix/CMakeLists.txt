@@ -3,7 +3,7 @@
 gordian_add_module(fix
     SOURCES agentcall.cpp answers.cpp disruptions.cpp download.cpp etcdsnapshot.cpp journal.cpp nodefixruns.cpp nodeshell.cpp
             plan.cpp plancheck.cpp planjoin.cpp planner.cpp protectedsettings.cpp quorum.cpp recipe.cpp recoveryplan.cpp
-            recoveryplanner.cpp requiredpaths.cpp rollbackplan.cpp sshportcheck.cpp transaction.cpp transcript.cpp
+            recoveryplanner.cpp requiredpaths.cpp rollbackplan.cpp sshportcheck.cpp transaction.cpp transcript.cpp upload.cpp
             edit/apiedit.cpp edit/jsonedit.cpp edit/lineedit.cpp edit/linepatch.cpp edit/textedit.cpp edit/textposition.cpp
             edit/tomledit.cpp edit/unifieddiff.cpp edit/yamledit.cpp edit/yamltext.cpp
     LINK gordian_core gordian_guard gordian_transport

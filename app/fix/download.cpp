@@ -28,6 +28,7 @@ void Download::begin(const AgentReply &reply)
     const QByteArrayList lines = reply.output.split('\n');
     m_remaining = lines.value(0).toLongLong();
     m_expectedHash = lines.value(1);
+    m_modified = QDateTime::fromSecsSinceEpoch(lines.value(2).toLongLong());
     if (QFile existing(m_path); existing.open(QIODevice::ReadOnly)) {
         m_hash.addData(&existing);
         m_done(m_hash.result().toHex() == m_expectedHash ? QString()
@@ -51,13 +52,21 @@ void Download::fetch(int block)
                         fetch(block + 1);
                     } else if (isWritten && m_hash.result().toHex() != m_expectedHash) {
                         m_done(QStringLiteral("SHA-256 mismatch"));
-                    } else if (isWritten && syncFile(m_file) && m_file.rename(m_path)) {
-                        m_file.setAutoRemove(false);
+                    } else if (isWritten && keep()) {
                         m_done({});
                     } else {
                         m_done(m_path + QStringLiteral(": ") + m_file.errorString());
                     }
                 });
+}
+
+bool Download::keep()
+{
+    // The time says how old a backup is. A file system that cannot set it must not lose the copy.
+    m_file.setFileTime(m_modified, QFile::FileModificationTime);
+    const bool isKept = syncFile(m_file) && m_file.rename(m_path);
+    m_file.setAutoRemove(!isKept);
+    return isKept;
 }
 
 } // namespace gordian

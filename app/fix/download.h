@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Copies a recovery's file from a node to the workstation. The file is private, and appears only once its
-// checksum matches. Owned by its parent; on its thread; the shell outlives it.
+// Copies a recovery's file from a node to the workstation, with its modification time. The file is private,
+// and appears only once its checksum matches. Owned by its parent; on its thread; the shell outlives it.
 
 #include "fix/nodeshell.h"
 
 #include <QCryptographicHash>
+#include <QDateTime>
 #include <QTemporaryFile>
 
 namespace gordian {
@@ -23,6 +24,7 @@ public:
 private:
     void begin(const AgentReply &reply);
     void fetch(int block);
+    bool keep();
 
     NodeShell &m_shell;
     QByteArray m_run;
@@ -31,6 +33,7 @@ private:
     QTemporaryFile m_file;
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
     QByteArray m_expectedHash;
+    QDateTime m_modified; ///< on the node
     qint64 m_remaining = 0; ///< bytes
 };
 

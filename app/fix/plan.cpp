@@ -46,6 +46,7 @@ inline constexpr auto kFields<RecoveryTerms> = recordfields::all(
     fieldOf("pointOfNoReturn", &RecoveryTerms::pointOfNoReturn),
     fieldOf("consequence", &RecoveryTerms::consequence),
     fieldOf("confirmation", &RecoveryTerms::confirmation), fieldOf("download", &RecoveryTerms::download),
+    fieldOf<FieldForm::IfSet>("upload", &RecoveryTerms::upload),
     fieldOf("abandoned", &RecoveryTerms::abandoned));
 
 // Nodes are serialized as in a case; a plan with refusals is never applied.

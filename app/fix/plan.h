@@ -70,6 +70,7 @@ struct RecoveryTerms {
     LocalizedText consequence; ///< of passing it
     QString confirmation; ///< what the user must type to pass it; never empty in a recovery
     QString download; ///< absolute path on the workstation; empty: none
+    QString upload; ///< the same
     QStringList abandoned; ///< runs that the user abandoned, whose locks it takes over
     friend bool operator==(const RecoveryTerms &, const RecoveryTerms &) = default;
 };

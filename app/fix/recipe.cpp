@@ -180,6 +180,9 @@ Recipe recipeToApply(const FixRun &fixRun)
         result += onEveryNode(fixRun, {Do::CheckPaths});
     }
     result += onEveryNode(fixRun, {Do::Claim, Do::StorePlan});
+    if (!fixRun.plan.recovery.upload.isEmpty() && !fixRun.has(JournalEvent::Done, 0)) {
+        result.append({Do::Upload, -1});
+    }
     for (int i = 0; i < fixRun.plan.actions.size(); ++i) {
         if (!fixRun.plan.actions.at(i).isDone && !fixRun.has(JournalEvent::Done, i)) {
             result += toPrepare(fixRun, i) + onNode(toApply(fixRun, i), fixRun.plan.actions.at(i).node);

@@ -21,6 +21,7 @@ public:
         CheckPaths, ///< all up front: never start a fix that cannot finish
         Claim,
         StorePlan, ///< on the node, for another workstation
+        Upload,
         BeginAwaiting,
         Await, ///< repeated until `node` is healthy again, before the next one is disrupted
         Check, ///< the action's precondition

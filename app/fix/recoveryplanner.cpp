@@ -29,6 +29,13 @@ RecoveryPlanner::RecoveryPlanner(QVector<NodeShell *> shells, RecoveryRequest re
             m_plan.refusals.append({RefusalReason::NoSuchFile, -1, file.absolutePath()});
         }
     }
+    if (const QString path = m_request.options.value(kUploadOption); !path.isEmpty()) {
+        const QFileInfo file(path);
+        m_plan.recovery.upload = file.absoluteFilePath();
+        if (!file.isFile() || !file.isReadable()) {
+            m_plan.refusals.append({RefusalReason::NoSuchFile, -1, file.absoluteFilePath()});
+        }
+    }
 }
 
 void RecoveryPlanner::start()

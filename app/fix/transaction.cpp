@@ -7,6 +7,7 @@
 #include "fix/agentcall.h"
 #include "fix/download.h"
 #include "fix/log.h"
+#include "fix/upload.h"
 #include "guard/secretfilter.h"
 
 #include <chrono>
@@ -156,8 +157,8 @@ void Transaction::perform(const Instruction &instruction)
         end(true);
         return;
     }
-    if (instruction.kind == Do::Download) {
-        download();
+    if (instruction.kind == Do::Download || instruction.kind == Do::Upload) {
+        transfer(instruction.kind == Do::Upload);
         return;
     }
     const AgentCall call = prepare(instruction) ? callFor(instruction, fixRun(), m_outbox) : AgentCall();
@@ -178,12 +179,18 @@ void Transaction::perform(const Instruction &instruction)
               });
 }
 
-void Transaction::download()
+void Transaction::transfer(bool isUpload)
 {
-    const auto done = [this](const QString &error) {
-        error.isEmpty() ? next() : fail({FixErrorCode::DownloadFailed, -1, 0, error});
+    const FixErrorCode code = isUpload ? FixErrorCode::UploadFailed : FixErrorCode::DownloadFailed;
+    const auto done = [this, code](const QString &error) {
+        error.isEmpty() ? next() : fail({code, -1, 0, error});
     };
-    new Download(*m_shells.first(), fixRun().plan.id, fixRun().plan.recovery.download, done, this);
+    const Plan &plan = fixRun().plan;
+    if (isUpload) {
+        new Upload(*m_shells.first(), plan.id, plan.recovery.upload, done, this);
+    } else {
+        new Download(*m_shells.first(), plan.id, plan.recovery.download, done, this);
+    }
 }
 
 bool Transaction::prepare(const Instruction &instruction)

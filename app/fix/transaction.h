@@ -48,7 +48,7 @@ private:
     std::optional<FixRunError> eval(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRollback(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRestore(const Instruction &instruction, const AgentReply &reply);
-    void download();
+    void transfer(bool isUpload);
     void handleVerification(const Instruction &instruction, const AgentReply &reply);
     void fail(const FixRunError &trouble);
     void runRollback();

@@ -25,7 +25,7 @@ public:
         RecoveryRule rule;
         rule.order = at.integer("order", 50, 0, 1'000);
         static const QStringList purposes =
-            QStringLiteral("failure renewal backup download restore routine").split(u' ');
+            QStringLiteral("failure renewal backup download upload restore routine").split(u' ');
         rule.purpose = RecoveryPurpose(
             std::max<qsizetype>(0, purposes.indexOf(at.oneOf("purpose", purposes, purposes.first()))));
         rule.notNeeded = at.has("notNeeded") ? text(at, "notNeeded") : LocalizedText();

@@ -55,7 +55,8 @@ const char *const kFixErrorTexts[] = {
     QT_TRANSLATE_NOOP("report", "Command interrupted externally, for example by a node reboot: %1"),
     QT_TRANSLATE_NOOP("report", "Skipped a path that a non-root user can now modify: %1"),
     QT_TRANSLATE_NOOP("report", "Download failed: %1"),
-    QT_TRANSLATE_NOOP("report", "The changes were undone, but these services have not come back: %1")};
+    QT_TRANSLATE_NOOP("report", "The changes were undone, but these services have not come back: %1"),
+    QT_TRANSLATE_NOOP("report", "Upload failed: %1")};
 const char *const kStates[] = {QT_TRANSLATE_NOOP("report", "not started"),
                                QT_TRANSLATE_NOOP("report", "started; no changes yet"),
                                QT_TRANSLATE_NOOP("report", "applying"),

@@ -164,6 +164,15 @@ ctl() {
 quietly() { "$@" >"$KEEP/last.log" 2>&1 || fail "$(tail -n 5 "$KEEP/last.log")"; }
 revision_of() { snapshot_tool status "$1" 2>/dev/null | cut -d , -f 2 | tr -d ' '; }
 
+keep_upload() {
+    is_intact "$KEEP/upload" || {
+        rm -f "$KEEP/upload"
+        fail "the file fails its checksum: it is damaged, or was not made by etcdctl snapshot save"
+    }
+    mv "$KEEP/upload" "$KEEP/snapshot.db"
+    echo "verified $KEEP/snapshot.db"
+}
+
 # A test restore also finds a database that was damaged before it was saved.
 take_snapshot() {
     need_tools

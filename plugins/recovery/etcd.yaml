@@ -53,7 +53,7 @@ recoveries:
         title: 'Has the snapshot'
     checks:
       - none: role=primary
-        refuse: 'No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path.'
+        refuse: 'No etcd node has {option.snapshot}. Upload the snapshot to one of them, and specify its absolute path.'
       - differs: snapshot
         refuse: '{option.snapshot} differs between the nodes. Name the node whose file you mean.'
       - some: snapshot,!intact
@@ -67,6 +67,36 @@ recoveries:
     verify:
       says: 'The snapshot on the node is still intact'
       command: is_intact {option.snapshot}
+      stable: 1
+
+  etcd-snapshot-upload:
+    order: 17
+    purpose: upload
+    title: 'Upload an etcd snapshot'
+    effect: 'Copies a snapshot from this computer to /var/lib/gordian/fixes on an etcd node, from where you can restore it. Nothing is interrupted.'
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_source {option.node}
+    options:
+      - id: upload
+        required: true
+        title: 'Snapshot file on this computer'
+      - id: node
+        title: 'Hostname of the etcd node that gets it'
+    roles:
+      - id: primary
+        nodes: etcd,eligible
+        title: 'Gets the snapshot'
+    checks:
+      - none: role=primary
+        refuse: 'The snapshot must go to an etcd node. Add one to the nodes, or check the hostname.'
+    steps:
+      - nodes: role=primary
+        text: 'Copy {option.upload} to {node}, and verify its checksum.'
+        run: keep_upload
+    verify:
+      says: 'The snapshot on the node is still intact'
+      command: is_intact "$KEEP/snapshot.db"
       stable: 1
 
   etcd-quorum:
@@ -158,7 +188,7 @@ recoveries:
       - cluster
       - etcd
       - none: role=primary
-        refuse: 'No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path.'
+        refuse: 'No etcd node has {option.snapshot}. Upload the snapshot to one of them, and specify its absolute path.'
       - differs: snapshot
         refuse: '{option.snapshot} differs between the nodes. Name the node whose file you mean.'
       - some: snapshot,!intact

@@ -58,9 +58,10 @@ QWidget *OptionFields::makeField(const FixOption &option)
     }
     column->addWidget(text);
     text->setVisible(option.candidates.isEmpty() || !option.pattern.isEmpty());
-    if (option.isFile || option.id == kDownloadOption) {
+    if (const bool isSource = option.isFile || option.id == kUploadOption;
+        isSource || option.id == kDownloadOption) {
         auto *browse = new QPushButton(tr("&Browse…"), field);
-        connect(browse, &QPushButton::clicked, text, [text, isSource = option.isFile] {
+        connect(browse, &QPushButton::clicked, text, [text, isSource] {
             const auto use = [text](const QString &path) { text->setText(path); };
             isSource ? chooseFile(text, text->accessibleName(), {}, use)
                      : chooseTarget(text, text->accessibleName(), QStringLiteral("etcd.db"), {}, use);

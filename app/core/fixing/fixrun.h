@@ -90,6 +90,7 @@ enum class FixErrorCode {
     Exposed, ///< an ordinary account can change `detail` now, which root would read, run or write
     DownloadFailed, ///< `detail`: the reason
     NotRunningAgain, ///< the services in `detail` were up before the fix, and are not after its rollback
+    UploadFailed, ///< `detail`: the reason
 };
 
 struct FixRunError {

@@ -38,7 +38,8 @@ enum class RecoveryPurpose {
     Renewal, ///< also before certificates expire
     Backup,
     Download, ///< of the snapshot in kSnapshotOption
-    Restore, ///< the same
+    Upload,
+    Restore, ///< of the snapshot in kSnapshotOption
     Routine,
 };
 
@@ -59,6 +60,13 @@ struct RecoveryRule {
     Verification verification; ///< runs on the primary
 };
 
+/// It makes or copies a backup, and leaves the cluster as it is.
+inline bool onlyCopies(const RecoveryRule &rule)
+{
+    using enum RecoveryPurpose;
+    return rule.purpose == Backup || rule.purpose == Download || rule.purpose == Upload;
+}
+
 /// Its title, effect and risk, without actions.
 inline Fix summaryOf(const RecoveryRule &rule)
 {
@@ -72,9 +80,13 @@ inline Fix summaryOf(const RecoveryRule &rule)
 
 /// The option that names a workstation file for the primary's $KEEP/download.
 inline constexpr QLatin1String kDownloadOption("download");
+/// The option that names a workstation file, which the primary gets as $KEEP/upload before the first step.
+inline constexpr QLatin1String kUploadOption("upload");
 
 /// The option that names a snapshot file on a node.
 inline constexpr QLatin1String kSnapshotOption("snapshot");
+/// The option that names the etcd member whose file that is.
+inline constexpr QLatin1String kSnapshotNodeOption("node");
 
 /// A label with hosts that the node cannot reach, after its own. The workstation tries them too, and lists
 /// those that answer in kAnsweredLabel.

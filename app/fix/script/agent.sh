@@ -192,14 +192,42 @@ gr_outbox() {
     base64 "$gr_top/$1/backup/outbox"
 }
 
-# MiB number $2 of the file that the user asked to download. Without $2, its size and hash.
+# MiB number $2 of the file that the user asked to download. Without $2, its size, hash and modification time.
 gr_download() {
     gr_f=$gr_top/$1/backup/download
     if [ $# = 1 ]; then
-        stat -Lc %s "$gr_f" && gr_hash <"$gr_f"
+        stat -Lc %s "$gr_f" && gr_hash <"$gr_f" && stat -Lc %Y "$gr_f"
     else
         dd if="$gr_f" bs=1048576 skip="$2" count=1 2>/dev/null | base64
     fi
+}
+
+# Starts an upload of $2 KiB. etcd may share the disk, so 400 MB must stay free.
+gr_upload_begin() {
+    gr_f=$gr_top/$1/backup/upload.part
+    : >"$gr_f" || return 4
+    df -Pk "$gr_f" | awk -v size="$2" 'END { exit $4 < size + 400000 }' || {
+        echo "not enough free space in $gr_top"
+        return 4
+    }
+}
+
+gr_upload() {
+    gr_f=$gr_top/$1/backup/upload.part
+    printf %s "$2" | base64 -d >>"$gr_f" || {
+        rm -f "$gr_f"
+        return 4
+    }
+}
+
+# $2: its hash. $3: its modification time, which says how old a backup is.
+gr_upload_end() {
+    gr_f=$gr_top/$1/backup/upload
+    [ "$(gr_hash <"$gr_f.part")" = "$2" ] || {
+        echo 'SHA-256 mismatch'
+        return 8
+    }
+    touch -d "@$3" "$gr_f.part" && gr_sync "$gr_f.part" && mv -f "$gr_f.part" "$gr_f" || return 4
 }
 
 gr_note() {

@@ -10,6 +10,7 @@ recoveries:
     inspect: [cat labels]
     options:
       - {id: download, title: File}
+      - {id: upload, title: File}
     roles:
       - {id: primary, nodes: index, highest: [index], title: 'Source {index}'}
       - {id: other, nodes: index, title: Copy}
@@ -19,6 +20,7 @@ recoveries:
     steps:
       - {nodes: role, text: Stop., run: ': disrupts etcd-write; echo stop >>log', undo: echo start >>log}
       - {nodes: role=primary, text: Export., run: 'echo {index} >"$KEEP/outbox"; seq 400000 >"$KEEP/download"'}
+      - {nodes: 'role=primary,option.upload', text: Take., run: 'cp -p "$KEEP/upload" uploaded'}
       - pointOfNoReturn: The state is replaced.
       - {nodes: role=other, receive: role=primary, text: Import., run: 'test ! -e obstacle; cat "$KEEP"/inbox.* >>log'}
     verify: {says: it has a log, command: test -s log, stable: 1}

@@ -127,6 +127,23 @@ private slots:
         QVERIFY(m_home.contents(QStringLiteral("copy")).endsWith("\n400000\n"));
     }
 
+    void uploadsAFileWithItsTime()
+    {
+        const QString options =
+            QStringLiteral("--confirm scene --set upload=") + m_home.path(QStringLiteral("file"));
+        QCOMPARE(recover(options + QStringLiteral(" --dry-run")).code, 3);
+        const QByteArray bytes = QByteArray("\0'\xff\n$(", 6).repeated(250'000);
+        m_home.write(QStringLiteral("file"), bytes);
+        const QDateTime time = QDateTime::fromSecsSinceEpoch(1'700'000'000);
+        QFile source(m_home.path(QStringLiteral("file")));
+        QVERIFY(source.open(QIODevice::ReadOnly) && source.setFileTime(time, QFile::FileModificationTime));
+        const RunResult result = apply(options);
+        QVERIFY2(result.code == 0, result.all());
+        QFile copy(m_nodes[1].varLib() + QStringLiteral("/scene/uploaded"));
+        QVERIFY(copy.open(QIODevice::ReadOnly) && copy.readAll() == bytes);
+        QCOMPARE(copy.fileTime(QFile::FileModificationTime), time);
+    }
+
     void takesOverTheLocksOfAnAbandonedRun()
     {
         QCOMPARE(apply().code, 4);

@@ -96,6 +96,9 @@ QString adviceFor(const FixRunError &trouble)
     case FixErrorCode::JournalFailed:
     case FixErrorCode::DownloadFailed:
         return Advice::tr("Free up disk space on this computer, then resume or roll back.");
+    case FixErrorCode::UploadFailed:
+        return Advice::tr(
+            "Check the file on this computer and the free space on the node, then resume or roll back.");
     case FixErrorCode::NotRoot:
         return rootAdvice();
     case FixErrorCode::MissingProgram:
