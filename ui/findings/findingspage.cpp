@@ -6,6 +6,7 @@
 #include "findings/findingsview.h"
 #include "findings/followup.h"
 #include "session/investigation.h"
+#include "shared/currentnarrative.h"
 #include "shared/language.h"
 
 #include <QVBoxLayout>
@@ -91,16 +92,11 @@ FindingsView &FindingsPage::updatedView()
     const Case &shown = m_investigation.currentCase();
     const KnowledgeBase &knowledge = m_investigation.knowledge();
     const bool grows = m_investigation.isBusy();
-    QSet<QString> connected;
-    for (const NodeRecord &record : shown.nodes) {
-        if (!record.failure && m_investigation.progress(record.node.id).probesDone > 0) {
-            connected << record.node.id;
-        }
-    }
-    m_view->setContent(
-        {shown, m_investigation.diagnosis(), FindingsNames::of(shown, knowledge), m_investigation.changes(),
-         knowledge, grows ? DiagnosisPhase::InProgress : DiagnosisPhase::Completed, connected, m_hasModel},
-        std::make_shared<const Phrases>(m_language.code()));
+    m_view->setContent({shown, m_investigation.diagnosis(), FindingsNames::of(shown, knowledge),
+                        m_investigation.changes(), knowledge,
+                        grows ? DiagnosisPhase::InProgress : DiagnosisPhase::Completed,
+                        connectedNodes(m_investigation), m_hasModel},
+                       std::make_shared<const Phrases>(m_language.code()));
     return *m_view;
 }
 

@@ -16,6 +16,7 @@
 #include "fixes/stepcard.h"
 #include "fixes/stepssidebar.h"
 #include "fixes/unfinishedbar.h"
+#include "knowledge/probeofcommand.h"
 #include "report/summary/manualsteps.h"
 #include "session/investigation.h"
 #include "shared/currentnarrative.h"
@@ -45,7 +46,7 @@ namespace gordian::ui {
 
 namespace {
 
-bool hasLiveNode(const Case &shown)
+bool canCollect(const Case &shown)
 {
     return std::ranges::any_of(shown.nodes,
                                [](const NodeRecord &record) { return record.node.via != Via::Offline; });
@@ -346,7 +347,7 @@ void FixesPage::showSelected()
     m_why->setText(safeText(cause->why.in(language)));
     m_why->setVisible(!m_why->text().isEmpty());
     const CauseVerdict shown = withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases());
-    m_sidebar->setCause(shown, hasLiveNode(m_investigation.currentCase()));
+    m_sidebar->setCause(shown, canCollect(m_investigation.currentCase()));
     showSteps(shown);
 }
 
@@ -355,8 +356,21 @@ void FixesPage::showSteps(const CauseVerdict &cause)
     discardWidgets(*m_stepRows);
     showFixes(cause);
     int number = 0;
+    const NodeRecord *record = connectedNodes(m_investigation).contains(cause.node)
+        ? m_investigation.currentCase().node(cause.node)
+        : nullptr;
     for (const FixStep &step : cause.steps) {
-        m_stepRows->addWidget(new StepCard(++number, step, m_language.code(), m_steps));
+        auto *card = new StepCard(++number, step, m_language.code(), m_steps);
+        m_stepRows->addWidget(card);
+        if (const Probe *probe = record && step.risk.isEmpty()
+                ? probeOfCommand(step.command, record->distribution, m_investigation.knowledge())
+                : nullptr) {
+            connect(card->addRunButton(), &QPushButton::clicked, this,
+                    [this, node = cause.node, id = probe->id] {
+                        emit showEvidenceRequested(node);
+                        emit runRequested(node, id);
+                    });
+        }
     }
     if (cause.steps.isEmpty()) {
         auto *none = new TextLabel(FontRole::Body, m_steps);
@@ -442,7 +456,7 @@ void FixesPage::contextMenuEvent(QContextMenuEvent *event)
         watch->setObjectName(QStringLiteral("watchNode"));
         watch->setEnabled(!m_presenter->isBusy());
     }
-    menu->addAction(hasLiveNode(m_investigation.currentCase()) ? tr("Collect &again") : tr("&Add a node"),
+    menu->addAction(canCollect(m_investigation.currentCase()) ? tr("Collect &again") : tr("&Add a node"),
                     this, &FixesPage::collectAgainRequested);
     menu->popup(event->globalPos());
 }

@@ -66,6 +66,7 @@ signals:
     /// A fix finished on `node`; empty: a recovery changed several nodes.
     void rediagnoseRequested(const QString &node);
     void watchRequested(const QString &node, const gordian::WatchGoal &goal);
+    void runRequested(const QString &node, const QString &probe);
     void terminalRequested(const QString &node);
 
 protected:

@@ -6,6 +6,9 @@
 #include "shared/commandbox.h"
 #include "shared/flowtext.h"
 #include "shared/labels.h"
+#include "shared/style/theme.h"
+
+#include <QPushButton>
 
 namespace gordian::ui {
 
@@ -28,6 +31,16 @@ StepCard::StepCard(int number, const FixStep &step, const QString &language, QWi
         body()->addWidget(risk);
     }
     setAccessibleName(tr("Step %1: %2").arg(number).arg(what->text()));
+}
+
+QPushButton *StepCard::addRunButton()
+{
+    auto *run = new QPushButton(tr("Run"), this);
+    run->setObjectName(QStringLiteral("runStep"));
+    run->setToolTip(tr("Run the equivalent read-only probe and show its full output, with secrets redacted"));
+    useIcon(run, QStringLiteral("terminal"));
+    body()->addWidget(run, 0, Qt::AlignLeft);
+    return run;
 }
 
 } // namespace gordian::ui

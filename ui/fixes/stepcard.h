@@ -8,6 +8,8 @@
 #include "core/diagnosis.h"
 #include "fixes/steprow.h"
 
+class QPushButton;
+
 namespace gordian::ui {
 
 class StepCard : public StepRow {
@@ -15,6 +17,9 @@ class StepCard : public StepRow {
 
 public:
     StepCard(int number, const FixStep &step, const QString &language, QWidget *parent = nullptr);
+
+    /// For a command that a read-only probe can run.
+    QPushButton *addRunButton();
 };
 
 } // namespace gordian::ui

@@ -53,4 +53,15 @@ Diagnosis displayedDiagnosis(const Investigation &investigation)
     return isPartial ? withConfirmedCausesOnly(investigation.diagnosis()) : investigation.diagnosis();
 }
 
+QSet<QString> connectedNodes(const Investigation &investigation)
+{
+    QSet<QString> connected;
+    for (const NodeRecord &record : investigation.currentCase().nodes) {
+        if (!record.failure && investigation.progress(record.node.id).probesDone > 0) {
+            connected << record.node.id;
+        }
+    }
+    return connected;
+}
+
 } // namespace gordian::ui

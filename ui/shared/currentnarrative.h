@@ -6,6 +6,8 @@
 
 #include "report/summary/narrative.h"
 
+#include <QSet>
+
 namespace gordian {
 class Investigation;
 }
@@ -18,5 +20,7 @@ class Language;
 Narrative currentNarrative(const Investigation &investigation, const Language &language);
 /// For component states: only confirmed causes while the data is incomplete, as in the narrative.
 Diagnosis displayedDiagnosis(const Investigation &investigation);
+/// The nodes that this process has collected from, on which it can run a probe.
+QSet<QString> connectedNodes(const Investigation &investigation);
 
 } // namespace gordian::ui

@@ -81,6 +81,7 @@ void NodeOperations::serve(FindingsPage &findings, FixesPage &fixes)
     serveRunButtons(findings);
     connect(&findings, &FindingsPage::terminalRequested, this, &NodeOperations::openTerminal);
     connect(&findings, &FindingsPage::restartRequested, this, &NodeOperations::restart);
+    connect(&fixes, &FixesPage::runRequested, &findings, &FindingsPage::runRequested);
     connect(&fixes, &FixesPage::terminalRequested, this, &NodeOperations::openTerminal);
     connect(&fixes, &FixesPage::rediagnoseRequested, this, &NodeOperations::rediagnose);
     connect(&fixes, &FixesPage::watchRequested, this, &NodeOperations::watch);
