@@ -265,6 +265,10 @@
         <source>Resume or roll back the unfinished fix on the computer that started it. There, Gordian lists it at the top of the window.</source>
         <translation>Продолжите или откатите незавершённое исправление на компьютере, с которого оно запущено. Там Gordian показывает его вверху окна.</translation>
     </message>
+    <message>
+        <source>Check the file on this computer and the free space on the node, then resume or roll back.</source>
+        <translation>Проверьте файл на этом компьютере и свободное место на узле, затем продолжите или выполните откат.</translation>
+    </message>
 </context>
 <context>
     <name>FixRunPreview</name>
@@ -946,6 +950,10 @@
         <source>Expected changes of the upgrade: %1</source>
         <translation>Ожидаемые изменения при обновлении: %1</translation>
     </message>
+    <message>
+        <source>Health</source>
+        <translation>Состояние</translation>
+    </message>
 </context>
 <context>
     <name>Verdict</name>
@@ -1497,30 +1505,6 @@
     <message>
         <source>Close</source>
         <translation>Закрыть</translation>
-    </message>
-    <message>
-        <source>Every %1</source>
-        <translation>Раз в %1</translation>
-    </message>
-    <message>
-        <source>Off</source>
-        <translation>Выключены</translation>
-    </message>
-    <message>
-        <source>Every hour</source>
-        <translation>Каждый час</translation>
-    </message>
-    <message>
-        <source>Every 6 hours</source>
-        <translation>Каждые 6 часов</translation>
-    </message>
-    <message>
-        <source>Every day</source>
-        <translation>Каждый день</translation>
-    </message>
-    <message>
-        <source>Scheduled checks</source>
-        <translation>Проверки по расписанию</translation>
     </message>
     <message>
         <source>Scheduled checks of %1</source>
@@ -4014,10 +3998,6 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>доступно %1 из %2</translation>
     </message>
     <message>
-        <source>They need SSH access</source>
-        <translation>нужен доступ по SSH</translation>
-    </message>
-    <message>
         <source>This data is more than a day old</source>
         <translation>Этим данным больше суток</translation>
     </message>
@@ -4048,6 +4028,62 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Current state: %1</source>
         <translation>Сейчас: %1</translation>
+    </message>
+    <message>
+        <source>%1: No-go</source>
+        <translation>%1: нельзя</translation>
+    </message>
+    <message>
+        <source>%1: Warnings</source>
+        <translation>%1: есть предупреждения</translation>
+    </message>
+    <message>
+        <source>%1: Could not check</source>
+        <translation>%1: не удалось проверить</translation>
+    </message>
+    <message>
+        <source>%1: No findings</source>
+        <translation>%1: замечаний нет</translation>
+    </message>
+    <message>
+        <source>Upload…</source>
+        <translation>Загрузить на узел…</translation>
+    </message>
+    <message>
+        <source>Copy of %1</source>
+        <translation>Копия от %1</translation>
+    </message>
+    <message>
+        <source>This computer</source>
+        <translation>Этот компьютер</translation>
+    </message>
+    <message>
+        <source>No copy on this computer</source>
+        <translation>На этом компьютере нет копии</translation>
+    </message>
+    <message>
+        <source>A snapshot is lost with its node.</source>
+        <translation>Снимок пропадёт вместе с узлом.</translation>
+    </message>
+    <message>
+        <source>Notifies on new failures</source>
+        <translation>Уведомляет о новых сбоях</translation>
+    </message>
+    <message>
+        <source>Notifies on new failures and warnings</source>
+        <translation>Уведомляет о новых сбоях и предупреждениях</translation>
+    </message>
+    <message>
+        <source>On the desktop and through a webhook</source>
+        <translation>На рабочем столе и через вебхук</translation>
+    </message>
+    <message>
+        <source>On the desktop</source>
+        <translation>На рабочем столе</translation>
+    </message>
+    <message>
+        <source>They need a connection to the nodes</source>
+        <translation>Нужно подключение к узлам</translation>
     </message>
 </context>
 <context>
@@ -5138,6 +5174,89 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::ScheduleForm</name>
+    <message>
+        <source>Test</source>
+        <translation>Проверить</translation>
+    </message>
+    <message>
+        <source>New failures and warnings</source>
+        <translation>Новые сбои и предупреждения</translation>
+    </message>
+    <message>
+        <source>New failures only</source>
+        <translation>Только новые сбои</translation>
+    </message>
+    <message>
+        <source>Desktop notification</source>
+        <translation>Уведомление на рабочем столе</translation>
+    </message>
+    <message>
+        <source>Desktop notification and webhook</source>
+        <translation>Уведомление на рабочем столе и вебхук</translation>
+    </message>
+    <message>
+        <source>Slack, Mattermost or any HTTPS endpoint</source>
+        <translation>Slack, Mattermost или любой адрес HTTPS</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>Интервал</translation>
+    </message>
+    <message>
+        <source>Notify on</source>
+        <translation>О чём уведомлять</translation>
+    </message>
+    <message>
+        <source>Send to</source>
+        <translation>Куда отправлять</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <translation>URL вебхука</translation>
+    </message>
+    <message>
+        <source>Every %1</source>
+        <translation>Раз в %1</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Проверки выключены</translation>
+    </message>
+    <message>
+        <source>Every hour</source>
+        <translation>Каждый час</translation>
+    </message>
+    <message>
+        <source>Every 6 hours</source>
+        <translation>Каждые 6 часов</translation>
+    </message>
+    <message>
+        <source>Every day</source>
+        <translation>Каждый день</translation>
+    </message>
+    <message>
+        <source>This is a test notification from Gordian.</source>
+        <translation>Это тестовое уведомление Gordian.</translation>
+    </message>
+    <message>
+        <source>Sending…</source>
+        <translation>Отправка…</translation>
+    </message>
+    <message>
+        <source>The webhook accepted the message.</source>
+        <translation>Вебхук принял сообщение.</translation>
+    </message>
+    <message>
+        <source>A notification was sent to the desktop.</source>
+        <translation>Уведомление отправлено на рабочий стол.</translation>
+    </message>
+    <message>
+        <source>This desktop has no tray, so findings appear only in the window, while it is open.</source>
+        <translation>На этом рабочем столе нет трея, поэтому замечания видны только в открытом окне.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::ScheduledChecks</name>
     <message>
         <source>Open Gordian</source>
@@ -5378,6 +5497,14 @@ file:    %5, line %6</source>
     <message>
         <source>Step %1: %2</source>
         <translation>Шаг %1: %2</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Выполнить</translation>
+    </message>
+    <message>
+        <source>Run the equivalent read-only probe and show its full output, with secrets redacted</source>
+        <translation>Выполнить аналогичную встроенную команду (только чтение) и показать весь вывод, скрыв секреты</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 
 #include "core/lists.h"
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 #include "session/clusters/schedule.h"
 
 #include <QVersionNumber>
@@ -17,6 +18,7 @@ using ActionKind = MaintenanceAction::Kind;
 namespace {
 
 constexpr qsizetype kMaxListedItems = 4;
+constexpr qsizetype kMaxNamesLength = 60;
 
 MaintenanceAction showCheck(const QString &kind, const QString &text = {})
 {
@@ -170,7 +172,8 @@ MaintenanceSection MaintenanceFormatter::check(const QString &kind, const QStrin
         section.summary = {
             result->isOutdated ? Health::Unknown : verdict.health, verdict.what,
             dotSeparated({result->isOutdated ? tr("Outdated: check again") : QString(), verdict.why})};
-        section.rows = checkRows(kind, *result);
+        section.rows =
+            kind == kReboot && result->targets.size() > 1 ? nodeRows(*result) : checkRows(kind, *result);
     } else {
         section.summary = {Health::Unknown, tr("Not checked yet"),
                            section.tools.isEmpty() ? tr("The Kubernetes version is unknown.")
@@ -217,6 +220,44 @@ QVector<MaintenanceRow> MaintenanceFormatter::checkRows(const QString &kind,
     return rows;
 }
 
+/// A finding on one node can make the reboot of another unsafe, so only the summary says "go".
+QVector<MaintenanceRow> MaintenanceFormatter::nodeRows(const PreflightResult &result) const
+{
+    QVector<MaintenanceRow> rows;
+    QMap<QString, QString> remaining = result.targets;
+    for (const PreflightEntry &entry : result.summary.entries) { // the worst first
+        QStringList names = mapped(entry.nodes, [&](const QString &node) {
+            return entry.health == Health::Healthy ? QString() : remaining.take(node);
+        });
+        if (names.removeAll(QString()) < entry.nodes.size()) {
+            const QString status = entry.health == Health::Failed ? tr("%1: No-go")
+                : entry.health == Health::Degraded                ? tr("%1: Warnings")
+                                                                  : tr("%1: Could not check");
+            rows.append({entry.health,
+                         status.arg(cutTo(names.join(u", "), kMaxNamesLength)),
+                         entry.message,
+                         {},
+                         {showCheck(kReboot)}});
+        }
+    }
+    if (!remaining.isEmpty()) {
+        rows.append({Health::Healthy,
+                     tr("%1: No findings").arg(cutTo(remaining.values().join(u", "), kMaxNamesLength)),
+                     {},
+                     {},
+                     {showCheck(kReboot)}});
+    }
+    if (const int more = int(rows.size() - kMaxListedItems); more > 1) {
+        rows[kMaxListedItems].title = tr("%n more item(s)", nullptr, more);
+        rows[kMaxListedItems].detail.clear();
+        rows.resize(kMaxListedItems + 1);
+    }
+    for (MaintenanceRow &row : rows) {
+        row.health = result.isOutdated ? Health::Unknown : row.health;
+    }
+    return rows;
+}
+
 QString MaintenanceFormatter::expiryText(const CertificateExpiry &certificate) const
 {
     constexpr int kDaysPerYear = 365;
@@ -234,9 +275,8 @@ MaintenanceSection MaintenanceFormatter::certificates() const
         section.summary = {Health::Unknown, tr("Could not check"), tr("No certificates were read.")};
         return section;
     }
-    const QString left = expiryText(*next);
     section.tools = {{ActionKind::ExportCalendar, tr("Export calendar")}};
-    section.summary = {next->health, left.left(1).toUpper() + left.mid(1),
+    section.summary = {next->health, withCapital(expiryText(*next)),
                        tr("Earliest on the checked nodes, on disk and as served")};
     const QLocale locale(m_phrases.language());
     for (const CertificateExpiry &each : m_state.overview.certificates) {
@@ -285,8 +325,9 @@ MaintenanceRow MaintenanceFormatter::snapshotRow(const DatastoreSnapshot &snapsh
     const DatastoreMember *member =
         findBy(m_state.overview.datastore.members, snapshot.node, &DatastoreMember::node);
     for (MaintenanceAction &action : row.actions) {
-        action.options = {{.id = kSnapshotOption, .title = {}, .isRequired = true, .value = snapshot.path},
-                          {.id = u"node"_s, .title = {}, .value = member ? member->name : snapshot.nodeName}};
+        action.options = {
+            {.id = kSnapshotOption, .title = {}, .isRequired = true, .value = snapshot.path},
+            {.id = kSnapshotNodeOption, .title = {}, .value = member ? member->name : snapshot.nodeName}};
     }
     return row;
 }
@@ -298,6 +339,25 @@ MaintenanceSection MaintenanceFormatter::snapshots() const
         latestSnapshot()};
     for (const DatastoreSnapshot &each : m_state.overview.backups.mid(0, kMaxListedItems)) {
         section.rows << snapshotRow(each);
+    }
+    for (const DatastoreSnapshot &each : m_state.downloads.mid(0, kMaxListedItems / 2)) {
+        QVector<MaintenanceAction> upload = recover(RecoveryPurpose::Upload, tr("Upload…"));
+        for (MaintenanceAction &action : upload) {
+            action.options = {{.id = kUploadOption, .title = {}, .isRequired = true, .value = each.path}};
+        }
+        section.rows.append(
+            {{},
+             tr("Copy of %1").arg(m_phrases.timePoint(each.time)),
+             dotSeparated({tr("This computer"), each.path, m_phrases.bytes(each.bytes.value_or(0))}),
+             {},
+             upload});
+    }
+    if (!section.rows.isEmpty() && m_state.downloads.isEmpty()) {
+        section.rows.append({{},
+                             tr("No copy on this computer"),
+                             tr("A snapshot is lost with its node."),
+                             {},
+                             section.rows.first().actions.mid(0, 1)});
     }
     return section;
 }
@@ -334,6 +394,15 @@ MaintenanceSection MaintenanceFormatter::schedule() const
         return section;
     }
     section.tools = {{ActionKind::Schedule, tr("Schedule…")}};
+    if (const CheckSchedule &set = m_cluster.schedule; set.minutes > 0) {
+        section.rows.append(
+            {{},
+             set.reportsOnlyOutages ? tr("Notifies on new failures")
+                                    : tr("Notifies on new failures and warnings"),
+             set.usesWebhook ? tr("On the desktop and through a webhook") : tr("On the desktop"),
+             {},
+             {{ActionKind::Schedule}}});
+    }
     const QVector<CheckFinding> findings = m_cluster.history.value(0).findings;
     for (const Silence &silence : m_cluster.schedule.silences) {
         const CheckFinding *finding = findBy(findings, silence.finding, &CheckFinding::id);
@@ -379,6 +448,7 @@ MaintenanceRow MaintenanceFormatter::recoveryRow(const RecoveryRule &rule) const
         withhold(rule.notNeeded.isEmpty() ? tr("Not needed") : tr("Not needed: %1").arg(in(rule.notNeeded)));
     } else if (rule.purpose == RecoveryPurpose::Restore && m_state.overview.backups.isEmpty()) {
         row.detail = tr("Needs a snapshot on an etcd node");
+        row.actions += recover(RecoveryPurpose::Upload, tr("Upload…"));
     }
     if (row.detail.endsWith(u'.')) {
         row.detail.chop(1);
@@ -390,7 +460,7 @@ MaintenanceSection MaintenanceFormatter::recoveries() const
 {
     MaintenanceSection section{u"recoveries"_s, tr("Recoveries")};
     for (const RecoveryRule &rule : m_state.recoveries) {
-        if (rule.purpose != RecoveryPurpose::Backup && rule.purpose != RecoveryPurpose::Download) {
+        if (!onlyCopies(rule)) {
             section.rows << recoveryRow(rule);
         }
     }
@@ -401,7 +471,7 @@ MaintenanceSection MaintenanceFormatter::recoveries() const
     section.note = m_state.hasLiveNodes ? tr("%1 of %2 available")
                                               .arg(std::ranges::count_if(section.rows, isAvailable))
                                               .arg(section.rows.size())
-                                        : tr("They need SSH access");
+                                        : tr("They need a connection to the nodes");
     return section;
 }
 

@@ -34,6 +34,7 @@ private:
     MaintenanceSection certificates() const;
     MaintenanceSection snapshots() const;
     MaintenanceRow latestSnapshot() const;
+    QVector<MaintenanceRow> nodeRows(const PreflightResult &result) const;
     MaintenanceRow snapshotRow(const DatastoreSnapshot &snapshot) const;
     MaintenanceSection schedule() const;
     MaintenanceRow lastScheduledCheck() const;

@@ -4,6 +4,7 @@
 #include "maintenance/maintenancepage.h"
 
 #include "core/lists.h"
+#include "fix/journal.h"
 #include "maintenance/maintenancecard.h"
 #include "maintenance/maintenanceformatter.h"
 #include "maintenance/preflightpanel.h"
@@ -146,9 +147,12 @@ void MaintenancePage::compute()
     m_isComputing = true;
     const auto work = [source = m_investigation.currentCase(), diagnosis = m_investigation.diagnosis(),
                        knowledge = m_investigation.knowledge(), checked = m_checked,
-                       language = m_language.phrases().language()] {
-        return maintenanceStateOf({source, diagnosis, knowledge}, checked, Phrases(language),
-                                  QDateTime::currentDateTimeUtc());
+                       language = m_language.phrases().language(), isLive = hasLiveNodes(m_investigation)] {
+        MaintenanceState state =
+            maintenanceStateOf({source, diagnosis, knowledge}, checked, Phrases(language),
+                               isLive ? std::optional(QDateTime::currentDateTimeUtc()) : std::nullopt);
+        state.downloads = downloadedSnapshots(source, fixRunsIn(defaultJournalDirectory()));
+        return state;
     };
     onWorker(this, work, [this, caseNumber = m_caseNumber](const MaintenanceState &state) {
         m_isComputing = false;

@@ -7,8 +7,13 @@
 #include "core/overallhealth.h"
 #include "core/vertexstate.h"
 #include "demo/demonode.h"
+#include "fix/journal.h"
 #include "report/changes/comparison.h"
 #include "report/reportcontext.h"
+#include "session/fixing/sametarget.h"
+#include "session/investigation.h"
+
+#include <QFileInfo>
 
 namespace gordian::ui {
 
@@ -18,9 +23,7 @@ bool hasFixSince(const QDateTime &time, const ReportInput &current)
 {
     return std::ranges::any_of(current.investigated.fixRuns, [&](const FixRunRecord &run) {
         const RecoveryRule *rule = findBy(current.knowledge.recoveries(), run.fix, &RecoveryRule::id);
-        const bool onlyCopies =
-            rule && (rule->purpose == RecoveryPurpose::Backup || rule->purpose == RecoveryPurpose::Download);
-        return !onlyCopies && !run.events.isEmpty() && run.events.last().at > time;
+        return !(rule && onlyCopies(*rule)) && !run.events.isEmpty() && run.events.last().at > time;
     });
 }
 
@@ -31,6 +34,9 @@ PreflightResult resultOf(const ExportedCase &checked, const ReportInput &current
     const QDateTime time = reportTime(checked.investigated);
     PreflightResult result{summarizePreflight(*checked.diagnosis.preflight, CaseFormatter(then, phrases)),
                            time.addDays(1) < now || hasFixSince(time, current)};
+    for (const QString &node : checked.diagnosis.preflight->nodes) {
+        result.targets.insert(node, CaseFormatter(then, phrases).nodeNames({node}));
+    }
     if (reportTime(current.investigated) != time) {
         const CheckDifference since = differenceOf(then, current, phrases);
         const ClusterComparison &settings = since.settings;
@@ -77,20 +83,35 @@ QVector<FixOption> MaintenanceState::optionsFor(const RecoveryRule &rule, const 
     return {snapshot};
 }
 
-bool hasLiveNodes(const Case &shown)
+bool hasLiveNodes(const Investigation &investigation)
 {
-    return std::ranges::any_of(shown.nodes, [](const NodeRecord &record) {
-        return record.node.via != Via::Offline && !isDemo(record.node) && !record.distribution.isEmpty();
+    return std::ranges::any_of(investigation.currentCase().nodes, [&](const NodeRecord &record) {
+        return investigation.progress(record.node.id).state != ConnectState::Idle && !isDemo(record.node)
+            && !record.distribution.isEmpty();
     });
 }
 
+QVector<DatastoreSnapshot> downloadedSnapshots(const Case &shown, const QVector<FixRun> &runs)
+{
+    QVector<DatastoreSnapshot> found;
+    for (const FixRun &run : runs) {
+        const QFileInfo file(run.plan.recovery.download);
+        const auto isSource = [&](const NodeRecord &each) { return isSameTarget(each.node, run.plan.node); };
+        if (run.state == FixRunState::Applied && file.isFile() && std::ranges::any_of(shown.nodes, isSource)
+            && !findBy(found, file.filePath(), &DatastoreSnapshot::path)) {
+            found.append({{}, {}, file.filePath(), file.lastModified().toUTC(), file.size()});
+        }
+    }
+    return found;
+}
+
 MaintenanceState maintenanceStateOf(const ReportInput &input, const QMap<QString, ExportedCase> &checked,
-                                    const Phrases &phrases, const QDateTime &now)
+                                    const Phrases &phrases, const std::optional<QDateTime> &liveAt)
 {
     const Narrative narrative = narrate(input, phrases);
     MaintenanceState state;
-    state.hasLiveNodes = hasLiveNodes(input.investigated);
-    state.now = state.hasLiveNodes ? now : reportTime(input.investigated);
+    state.hasLiveNodes = liveAt.has_value();
+    state.now = liveAt.value_or(reportTime(input.investigated));
     state.isOld = reportTime(input.investigated).addDays(1) < state.now;
     state.hasGaps = hasRelevantGaps(input.diagnosis.coverage);
     state.situation = narrative.situation;

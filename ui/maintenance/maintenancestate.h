@@ -9,11 +9,17 @@
 #include "report/summary/preflightsummary.h"
 #include "session/exportedcase.h"
 
+namespace gordian {
+class Investigation;
+struct FixRun;
+} // namespace gordian
+
 namespace gordian::ui {
 
 struct PreflightResult {
     PreflightSummary summary; ///< has no quotes once the case has newer output
     bool isOutdated = false; ///< it is a day old, or the cluster has changed since
+    QMap<QString, QString> targets = {}; ///< the names of the nodes that it is for, by ID
 };
 
 struct MaintenanceState {
@@ -24,6 +30,7 @@ struct MaintenanceState {
     Situation situation = Situation::NothingCollected;
     Headline headline; ///< of the diagnosis
     ClusterOverview overview; ///< the days left count from `now`
+    QVector<DatastoreSnapshot> downloads; ///< on this computer, the latest copy first
     QVector<CauseVerdict> causes; ///< the stated ones, best first
     QVector<RecoveryRule> recoveries;
     QMap<QString, PreflightResult> checks; ///< by PlannedChange::kind
@@ -39,11 +46,16 @@ struct MaintenanceState {
     QVector<FixOption> optionsFor(const RecoveryRule &rule, const Phrases &phrases) const;
 };
 
-/// Whether checks and recoveries can run: the case has a node that is neither a file nor the demo.
-bool hasLiveNodes(const Case &shown);
+/// Whether checks and recoveries can run: a node was collected in this session, and it is not the demo.
+bool hasLiveNodes(const Investigation &investigation);
 
-/// `checked`: the case as it was after the latest preflight check of each kind.
+/// The files that `runs` copied from a node of `shown` to this computer, and that still exist. Reads the
+/// disk.
+QVector<DatastoreSnapshot> downloadedSnapshots(const Case &shown, const QVector<FixRun> &runs);
+
+/// `checked`: the case as it was after the latest preflight check of each kind. `liveAt`: the present, if the
+/// case has live nodes.
 MaintenanceState maintenanceStateOf(const ReportInput &input, const QMap<QString, ExportedCase> &checked,
-                                    const Phrases &phrases, const QDateTime &now);
+                                    const Phrases &phrases, const std::optional<QDateTime> &liveAt);
 
 } // namespace gordian::ui

@@ -65,7 +65,7 @@ void MaintenanceActions::serve(DiagnosisViews &views, FixesPage &fixes)
 void MaintenanceActions::connectAction(QAction *action, const std::function<void()> &request)
 {
     connect(action, &QAction::triggered, this, [this, action, request] {
-        if (hasLiveNodes(m_investigation.currentCase())) {
+        if (hasLiveNodes(m_investigation)) {
             emit pageRequested(Page::Maintenance);
             request();
         } else {

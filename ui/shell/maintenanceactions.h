@@ -35,7 +35,8 @@ public:
     MaintenanceActions(Investigation &investigation, const Language &language, MessageBar &messages,
                        WindowActions &actions, ConnectPage &home);
 
-    /// Call it before anything handles pageRequested(Page::Maintenance).
+    /// Once those pages exist. A handler of pageRequested(Page::Maintenance) must have called it when it
+    /// returns.
     void serve(DiagnosisViews &views, FixesPage &fixes);
 
 signals:

@@ -5,11 +5,13 @@
 
 #include "core/lists.h"
 #include "demo/recordeddemos.h"
+#include "fix/journal.h"
 #include "maintenance/maintenanceformatter.h"
 #include "report/reportcontext.h"
 #include "session/clusters/schedule.h"
 #include "support/sourcetree.h"
 
+#include <QTemporaryFile>
 #include <QTest>
 
 namespace tst_maintenanceformatter {
@@ -26,11 +28,8 @@ class TestMaintenanceFormatter : public QObject {
     MaintenanceState stateOf(const ExportedCase &shown, const QMap<QString, ExportedCase> &checked = {},
                              int hoursLater = 0) const
     {
-        MaintenanceState state =
-            maintenanceStateOf({shown.investigated, shown.diagnosis, m_plugins.knowledge()}, checked,
-                               m_phrases, reportTime(shown.investigated).addSecs(hoursLater * 3600));
-        state.hasLiveNodes = true;
-        return state;
+        return maintenanceStateOf({shown.investigated, shown.diagnosis, m_plugins.knowledge()}, checked,
+                                  m_phrases, reportTime(shown.investigated).addSecs(hoursLater * 3600));
     }
     MaintenanceContent contentOf(const MaintenanceState &state, const SavedCluster &cluster = {}) const
     {
@@ -146,6 +145,50 @@ private slots:
         });
         later.diagnosis.findings[passed].health = Health::Failed;
         QCOMPARE(health(later, 1), Health::Unknown);
+    }
+
+    void aRebootCheckHasARowForEachState()
+    {
+        MaintenanceState state = m_healthy;
+        PreflightResult &result = state.checks[kReboot];
+        for (const QString &node : {u"cp1"_s, u"w1"_s, u"w2"_s, u"w3"_s}) {
+            result.targets.insert(node, node);
+        }
+        const auto add = [&](Health health, const QStringList &nodes) {
+            PreflightEntry &entry = result.summary.entries.emplace_back();
+            entry.health = health;
+            entry.nodes = nodes;
+        };
+        add(Health::Failed, {u"w1"_s});
+        add(Health::Degraded, {u"w1"_s, u"w3"_s});
+        add(Health::Healthy, result.targets.keys());
+        result.summary.entries.first().message = u"swap"_s;
+        const QVector<MaintenanceRow> rows = section(state, kReboot).rows;
+        QCOMPARE(mapped(rows, &MaintenanceRow::title).first(3),
+                 QStringList({u"w1: No-go"_s, u"w3: Warnings"_s, u"cp1, w2: No findings"_s}));
+        QCOMPARE(rows.first().detail, u"swap");
+    }
+
+    void aDownloadIsListedWhileItsFileExists()
+    {
+        const Case shown = read(inSources("tests/data/preflight/upgrade.json")).investigated;
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        FixRun run;
+        run.state = FixRunState::Applied;
+        run.plan.recovery.download = file.fileName();
+        QVERIFY2(downloadedSnapshots(shown, {run}).isEmpty(), "it is from another cluster");
+        run.plan.node = shown.nodes.first().node;
+        MaintenanceState state = m_healthy;
+        QCOMPARE(section(state, u"snapshots"_s).rows.last().actions.value(0).target,
+                 u"etcd-snapshot-download");
+        state.downloads = downloadedSnapshots(shown, {run, run});
+        QCOMPARE(state.downloads.size(), 1);
+        QVERIFY(section(state, u"snapshots"_s).rows.last().detail.contains(file.fileName()));
+        QCOMPARE(section(state, u"snapshots"_s).rows.last().actions.value(0).options.value(0).value,
+                 file.fileName());
+        file.remove();
+        QVERIFY(downloadedSnapshots(shown, {run}).isEmpty());
     }
 
     void oldDataCountsFromToday()

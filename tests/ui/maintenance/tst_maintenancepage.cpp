@@ -107,6 +107,14 @@ private slots:
         const User user(*harness.window, User::Input::Keyboard);
         QVERIFY(open(harness, inSources("tests/data/preflight/upgrade.json")));
         search(harness, u"restore snapshot"_s)->trigger();
+        QVERIFY2(harness.window->page() == Page::Connect, "a saved case has no connection");
+        Node local;
+        local.via = Via::Local;
+        CollectOptions login;
+        login.connectOnly = true;
+        harness.investigation->collectNode(harness.investigation->addNodes({local}).first(), login);
+        QVERIFY(settle(harness));
+        search(harness, u"restore snapshot"_s)->trigger();
         QCOMPARE(user.waitFor<QComboBox>("Restore|Back up")->currentData().toString(), u"etcd-restore");
         QVERIFY(user.press("Cancel"));
         // Nothing is collected: the nodes of this recording do not exist.

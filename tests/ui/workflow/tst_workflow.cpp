@@ -166,6 +166,10 @@ void TestWorkflow::takeAndDownloadSnapshot(const User &user)
 void TestWorkflow::restoreSnapshot(const User &user)
 {
     QVERIFY(runsOnLabNode(QStringLiteral("kubectl create configmap after")));
+    // Only the copy on this computer is left.
+    QVERIFY(runsOnLabNode(QStringLiteral("rm /var/lib/gordian/fixes/*/backup/snapshot.db")));
+    QVERIFY(user.press("Upload…: Copy of") && user.press("Preview"));
+    QVERIFY(user.press(R"(Apply \d+ step)") && finishRecovery(user));
     QVERIFY(user.press(R"(\d{4}-.*UTC)") && chooseFromMenu(QStringLiteral("Restore"))
             && user.press("Preview"));
     QVERIFY(user.waitFor(R"(Apply \d+ step)"));
