@@ -47,6 +47,26 @@ QString answering(const Plan &plan, const SshdServer &sshd)
                                      .arg(sshd.directory());
 }
 
+QVector<Probe> probesOf(const Plan &plan, const SshdServer &sshd)
+{
+    QVector<Probe> probes(plan.probes);
+    for (qsizetype i = 0; i < probes.size(); ++i) {
+        probes[i].id = QStringLiteral("p%1").arg(i);
+        probes[i].run = answering(plan, sshd);
+    }
+    return probes;
+}
+
+/// What Gordian sends to a node, with its limits and its secret filter.
+bool writeScript(const Plan &plan, const SshdServer &sshd, const QString &path)
+{
+    const QByteArray nonce = generateNonce();
+    QFile file(path);
+    return file.open(QIODevice::WriteOnly)
+        && file.write(scriptPrologue(nonce) + scriptWave(nonce, probesOf(plan, sshd), {}) + scriptEpilogue())
+        > 0;
+}
+
 bool writeLines(const Plan &plan, const SshdServer &sshd)
 {
     QFile lines(sshd.directory() + QStringLiteral("/lines"));
@@ -127,11 +147,7 @@ Cost runGordian(const Plan &plan, const SshdServer &sshd, const QVector<quint16>
     settings.knownHostsFile = sshd.directory() + QStringLiteral("/known_hosts");
     settings.identityFiles = QStringList{sshd.identity()};
     settings.useAgent = false;
-    QVector<Probe> probes(plan.probes);
-    for (qsizetype i = 0; i < probes.size(); ++i) {
-        probes[i].id = QStringLiteral("p%1").arg(i);
-        probes[i].run = answering(plan, sshd);
-    }
+    const QVector<Probe> probes = probesOf(plan, sshd);
     QVector<Node> nodes;
     for (const quint16 port : ports) {
         Node node;
@@ -189,7 +205,7 @@ void print(const QString &what, const Cost &cost, const Cost &ours)
         std::fflush(stdout);
         return;
     }
-    std::printf("  %-44s %9.0f ms  x %6.1f   cpu %8.0f ms   %4ld MB\n", qPrintable(what), cost.ms,
+    std::printf("  %-44s %9.0f ms  x %6.2f   workstation cpu %8.0f ms   %4ld MB\n", qPrintable(what), cost.ms,
                 ours.ms > 0 ? cost.ms / ours.ms : 0, cost.cpuMs, cost.megabytes);
     std::fflush(stdout);
 }
@@ -250,7 +266,9 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
     // machine.
     const int atOnce = CollectOptions().maxParallelNodes;
     QFile hosts(sshd.directory() + QStringLiteral("/hosts"));
-    if (!writeLines(plan, sshd) || !hosts.open(QIODevice::WriteOnly)) {
+    const QString scriptFile = sshd.directory() + QStringLiteral("/script");
+    if (!writeLines(plan, sshd) || !writeScript(plan, sshd, scriptFile)
+        || !hosts.open(QIODevice::WriteOnly)) {
         return false;
     }
     for (const quint16 port : sshd.ports()) {
@@ -276,15 +294,16 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
     runGordian(plan, sshd, sshd.ports());
     const Cost ours = median(plan.rounds, [&] { return runGordian(plan, sshd, sshd.ports()); });
     print(QStringLiteral("gordian"), ours, ours);
-    print(QStringLiteral("pssh, one script"),
-          median(plan.rounds,
-                 [&] {
-                     return runPeer(QStringLiteral("parallel-ssh"),
-                                    QStringLiteral("parallel-ssh -t 0 -i -p %1 -h %2 -x '%3' '%4'")
-                                        .arg(atOnce)
-                                        .arg(hosts.fileName(), sshd.clientOptions(), script));
-                 }),
-          ours);
+    const auto pssh = [&](const QString &what, const QString &flags, const QString &rest) {
+        const QString command = QStringLiteral("parallel-ssh -t 0 -i -p %1 -h %2 -x '%3 %4' %5")
+                                    .arg(atOnce)
+                                    .arg(hosts.fileName(), flags, sshd.clientOptions(), rest);
+        print(what, median(plan.rounds, [&] { return runPeer(QStringLiteral("parallel-ssh"), command); }),
+              ours);
+    };
+    pssh(QStringLiteral("pssh, Gordian's script, compressed"), QStringLiteral("-C"),
+         QStringLiteral("-I 'sh -s' <") + scriptFile);
+    pssh(QStringLiteral("pssh, the bare commands"), {}, u'\'' + script + u'\'');
     if (plan.isPsshOnly) {
         return ours.ms > 0;
     }
