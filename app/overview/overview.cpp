@@ -193,20 +193,21 @@ QVector<DatastoreSnapshot> backupsOn(const QVector<NodeFacts> &nodes)
     for (const NodeFacts &node : nodes) {
         const auto textOf = [](const Fact *fact) { return displayValue(fact->value); };
         const QStringList verified = mapped(node.facts(Field::SnapshotVerified), textOf);
-        for (const Fact *time : node.facts(Field::SnapshotTime)) {
-            DatastoreSnapshot found{node.record().node.id,
-                                    node.name(),
-                                    time->subject,
-                                    QDateTime::fromSecsSinceEpoch(textOf(time).toLongLong()).toUTC(),
-                                    {},
-                                    verified.contains(time->subject)};
-            for (const Fact *size : node.facts(Field::SnapshotSize)) {
-                found.bytes = size->subject == found.path ? textOf(size).toLongLong() : found.bytes;
+        for (const Fact *size : node.facts(Field::SnapshotSize)) {
+            DatastoreSnapshot found{
+                node.record().node.id,           node.name(), size->subject, {}, textOf(size).toLongLong(),
+                verified.contains(size->subject)};
+            for (const Fact *time : node.facts(Field::SnapshotTime)) {
+                if (time->subject == found.path) {
+                    found.time = QDateTime::fromSecsSinceEpoch(textOf(time).toLongLong()).toUTC();
+                }
             }
             all << found;
         }
     }
-    std::ranges::stable_sort(all, std::greater(), &DatastoreSnapshot::time);
+    std::ranges::stable_sort(all, std::greater(), [](const DatastoreSnapshot &each) {
+        return std::pair(!each.time.isValid(), each.time);
+    });
     return all;
 }
 

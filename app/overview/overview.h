@@ -58,7 +58,7 @@ struct DatastoreSnapshot {
     QString node; ///< ID
     QString nodeName;
     QString path;
-    QDateTime time; ///< when the file was written
+    QDateTime time; ///< when the file was written; invalid for an upload, whose age is unknown
     std::optional<qint64> bytes;
     bool isVerified = false; ///< its checksum was compared, which only some checks take the time for
 };
@@ -87,7 +87,7 @@ struct ClusterOverview {
     DatastoreOverview datastore;
     QVector<CertificateExpiry> certificates; ///< the first of each group to expire; the earliest first
     QVector<CertificateExpiry> allCertificates; ///< the earliest first
-    QVector<DatastoreSnapshot> backups; ///< the latest first
+    QVector<DatastoreSnapshot> backups; ///< uploads, then the latest first
     QStringList backupDirectories; ///< those that were searched; empty if no node was
     Drift drift;
     ClusterSnapshot snapshot;

@@ -169,8 +169,9 @@ keep_upload() {
         rm -f "$KEEP/upload"
         fail "the file fails its checksum: it is damaged, or was not made by etcdctl snapshot save"
     }
-    mv "$KEEP/upload" "$KEEP/snapshot.db"
-    echo "verified $KEEP/snapshot.db"
+    # The name keeps it from counting as a recent backup: a copy of any age can have today's date.
+    mv "$KEEP/upload" "$KEEP/uploaded.db"
+    echo "verified $KEEP/uploaded.db"
 }
 
 # A test restore also finds a database that was damaged before it was saved.

@@ -96,7 +96,7 @@ recoveries:
         run: keep_upload
     verify:
       says: 'The snapshot on the node is still intact'
-      command: is_intact "$KEEP/snapshot.db"
+      command: is_intact "$KEEP/uploaded.db"
       stable: 1
 
   etcd-quorum:

@@ -4085,6 +4085,18 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <source>They need a connection to the nodes</source>
         <translation>Нужно подключение к узлам</translation>
     </message>
+    <message>
+        <source>The age of the snapshots is unknown</source>
+        <translation>Возраст снимков неизвестен</translation>
+    </message>
+    <message>
+        <source>They were uploaded.</source>
+        <translation>Они загружены с другого компьютера.</translation>
+    </message>
+    <message>
+        <source>Uploaded snapshot</source>
+        <translation>Загруженный снимок</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::MaintenancePage</name>

@@ -293,7 +293,12 @@ MaintenanceSection MaintenanceFormatter::certificates() const
 MaintenanceRow MaintenanceFormatter::latestSnapshot() const
 {
     const ClusterOverview &overview = m_state.overview;
-    if (overview.backups.isEmpty()) {
+    const DatastoreSnapshot *latest =
+        findIf(overview.backups, [](const DatastoreSnapshot &each) { return each.time.isValid(); });
+    if (!latest && !overview.backups.isEmpty()) {
+        return {Health::Degraded, tr("The age of the snapshots is unknown"), tr("They were uploaded.")};
+    }
+    if (!latest) {
         return overview.backupDirectories.isEmpty()
             ? MaintenanceRow{Health::Unknown, tr("Could not check"),
                              tr("No etcd node was searched. That needs root privileges.")}
@@ -301,8 +306,7 @@ MaintenanceRow MaintenanceFormatter::latestSnapshot() const
                              tr("Searched: %1").arg(overview.backupDirectories.join(u", "))};
     }
     constexpr qint64 kSecondsPerDay = 86'400;
-    const int days =
-        int(std::max<qint64>(0, overview.backups.first().time.secsTo(m_state.now)) / kSecondsPerDay);
+    const int days = int(std::max<qint64>(0, latest->time.secsTo(m_state.now)) / kSecondsPerDay);
     const auto &fullest = overview.datastore.fullest;
     return {days == 0 ? Health::Healthy : Health::Degraded,
             days == 0 ? tr("The latest snapshot is less than a day old")
@@ -316,7 +320,7 @@ MaintenanceRow MaintenanceFormatter::latestSnapshot() const
 MaintenanceRow MaintenanceFormatter::snapshotRow(const DatastoreSnapshot &snapshot) const
 {
     MaintenanceRow row{{},
-                       m_phrases.timePoint(snapshot.time),
+                       snapshot.time.isValid() ? m_phrases.timePoint(snapshot.time) : tr("Uploaded snapshot"),
                        dotSeparated({snapshot.nodeName, snapshot.path,
                                      snapshot.bytes ? m_phrases.bytes(*snapshot.bytes) : QString()}),
                        snapshot.isVerified ? tr("Checksum valid") : QString(),

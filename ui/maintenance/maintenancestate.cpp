@@ -77,7 +77,9 @@ QVector<FixOption> MaintenanceState::optionsFor(const RecoveryRule &rule, const 
         if (!snapshot.candidates.contains(each.path)) {
             snapshot.candidates << each.path;
             snapshot.notes.insert(each.path,
-                                  QStringLiteral("%1, %2").arg(each.nodeName, phrases.timePoint(each.time)));
+                                  each.time.isValid() ? QStringLiteral("%1, %2").arg(
+                                      each.nodeName, phrases.timePoint(each.time))
+                                                      : each.nodeName);
         }
     }
     return {snapshot};

@@ -168,7 +168,8 @@ gr_wait() {
 }
 
 gr_close() {
-    rm -f "$gr_top/$1/backup/secret" "$gr_top/$1/backup/secret.new"
+    rm -f "$gr_top/$1/backup/secret" "$gr_top/$1/backup/secret.new" "$gr_top/$1/backup/upload.part" \
+        "$gr_top/$1/backup/upload"
     [ "$(gr_owner)" = "$1" ] || return 0
     rm -rf "$gr_top/lock"
     gr_sync "$gr_top"

@@ -25,5 +25,6 @@ snapshot_row() {
   rows snapshot_row \
     "$(find /var/backups /backup* /opt/backup* /var/lib/etcd-backup* /var/lib/gordian /root -xdev -maxdepth 4 \
       \( ! -user root -o -perm /022 -o -name '*[![:print:]]*' \) -prune -o -type f -mmin -1440 -size +16k \
+      ! -name uploaded.db \
       \( -name '*.db' -o -name '*snap*' -o -name '*etcd*' \) -print 2>/dev/null | sort -r | head -n 3)"
 echo 'done'

@@ -191,6 +191,16 @@ private slots:
         QVERIFY(downloadedSnapshots(shown, {run}).isEmpty());
     }
 
+    void anUploadIsNoRecentBackup()
+    {
+        MaintenanceState state = m_healthy;
+        state.overview.backups = {{{}, u"cp1"_s, u"/uploaded.db"_s, {}, 1}};
+        QCOMPARE(section(state, u"snapshots"_s).summary.health, Health::Degraded);
+        QCOMPARE(section(state, u"snapshots"_s).rows.first().actions.last().target, u"etcd-restore");
+        state.overview.backups.append({{}, u"cp1"_s, u"/own.db"_s, state.now, 1});
+        QCOMPARE(section(state, u"snapshots"_s).summary.health, Health::Healthy);
+    }
+
     void oldDataCountsFromToday()
     {
         const MaintenanceState state =

@@ -170,7 +170,8 @@ void TestWorkflow::restoreSnapshot(const User &user)
     QVERIFY(runsOnLabNode(QStringLiteral("rm /var/lib/gordian/fixes/*/backup/snapshot.db")));
     QVERIFY(user.press("Upload…: Copy of") && user.press("Preview"));
     QVERIFY(user.press(R"(Apply \d+ step)") && finishRecovery(user));
-    QVERIFY(user.press(R"(\d{4}-.*UTC)") && chooseFromMenu(QStringLiteral("Restore"))
+    QVERIFY(user.waitFor("The age of the snapshots is unknown"));
+    QVERIFY(user.press("Uploaded snapshot") && chooseFromMenu(QStringLiteral("Restore"))
             && user.press("Preview"));
     QVERIFY(user.waitFor(R"(Apply \d+ step)"));
     checkScreen("restore");

@@ -11,5 +11,8 @@ done
 found=$(timeout 6 find "$@" -xdev -maxdepth 3 -type f -user root -size +16k \
   \( -name '*.db' -o -name '*snap*' -o -name '*etcd*' \) -exec stat -c '%s %y %n %Y' {} + 2>/dev/null)
 [ $? -gt 1 ] || for d; do printf 'searched %s\n' "${d#"$ROOT"}"; done
-printf '%s\n' "$found" |
-  awk 'NF == 6 && $1 % 512 == 32 { print "snapshot", $2, substr($3, 1, 5), $5, "bytes", $1, "time", $6 }' | sort -r | head -n 8
+# The time of an uploaded file may be that of any earlier copying. Its directory says when it was uploaded.
+printf '%s\n' "$found" | awk 'NF == 6 && $5 ~ /\/uploaded\.db$/ { print "snapshot age unknown", $5, "bytes", $1 }' |
+  sort -r | head -n 2
+printf '%s\n' "$found" | awk 'NF == 6 && $1 % 512 == 32 && $5 !~ /\/uploaded\.db$/ {
+  print "snapshot", $2, substr($3, 1, 5), $5, "bytes", $1, "time", $6 }' | sort -r | head -n 8
