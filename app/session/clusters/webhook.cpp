@@ -12,6 +12,7 @@
 #include <QFile>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
+#include <QTimer>
 
 namespace gordian {
 
@@ -63,12 +64,14 @@ Result<void> postToWebhook(const QUrl &url, const QByteArray &message)
     constexpr int kTimeoutMs = 20'000;
     QNetworkAccessManager network;
     network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
-    network.setTransferTimeout(kTimeoutMs);
     QNetworkRequest request(url);
     request.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
-    const QNetworkReply *reply = network.post(request, message);
+    QNetworkReply *reply = network.post(request, message);
+    reply->setReadBufferSize(1); // only the status matters
     QEventLoop loop;
     QObject::connect(reply, &QNetworkReply::finished, &loop, &QEventLoop::quit);
+    QObject::connect(reply, &QNetworkReply::metaDataChanged, &loop, &QEventLoop::quit);
+    QTimer::singleShot(kTimeoutMs, reply, &QNetworkReply::abort);
     loop.exec();
     if (const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
         status / 100 != 2) {
