@@ -61,8 +61,7 @@ fixes:
         if:
           any:
             - firewall.blocks exists and not firewall.blocks matches "^(?:-A |INPUT policy )"
-            # Only a network test shows it.
-            - firewall.blocks does not exist and firewall.forward-drops does not exist
+            - 'firewall.dropping-chain matches "^nftables " and connectivity.drop-evidence[firewall] is "hook input policy drop"'
       - {use: forward-pods-in-iptables, if: firewall.forward-drops exists}
     verify: cluster-traffic-passes
 
