@@ -432,7 +432,9 @@ QString TextRenderer::adaptedCommand(const QString &command, const QString &node
         };
         if (!probe.replaces.isEmpty() && adapted.contains(probe.replaces)
             && ended(probe, ArtifactState::Collected) && std::ranges::any_of(probes, showsItIsMissing)) {
-            adapted = overridden(adapted, probe.commands);
+            // Half of a command for each program would run with neither.
+            const QString rewritten = overridden(adapted, probe.commands);
+            adapted = rewritten.contains(probe.replaces) ? adapted : rewritten;
         }
     }
     return adapted;

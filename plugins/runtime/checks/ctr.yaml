@@ -11,12 +11,13 @@ probes:
     commands:
       - match: 'crictl logs --tail (\d+) \$\(crictl ps -a --name ''?\^?([\w-]+)\$?''? -q \| head -n 1\)'
         replacement: 'tail -n \1 "$(ls -t /var/log/pods/*/\2/*.log | head -n 1)"'
-      - match: '(?<!\()crictl ps(?: -a)? --name ''?\^?([\w{}-]+)\$?''?(?=;|$)'
+      # Only these containers have the name of their process.
+      - match: '(?<!\()crictl ps(?: -a)? --name ''?\^?(etcd|kube-[\w-]+)\$?''?(?=;|$)'
         replacement: 'pgrep -a -f "^(\S*/)?\1 "'
       - {match: '(?<!\()crictl ps(?: -a)?(?=;|$| >)', replacement: 'ctr -n k8s.io tasks ls; ls -lt /var/log/containers'}
       - {match: 'crictl images', replacement: 'ctr -n k8s.io images ls -q'}
-      - {match: 'crictl pull ', replacement: 'ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d '}
-      - {match: 'crictl (?:--)?version', replacement: 'ctr version'}
+      # ctr rejects a short name, and only a logged one is certainly in full.
+      - {match: 'crictl pull (?=\{seen)', replacement: 'ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d '}
     syntax: crictl
     privilege: root
     seconds: 15
