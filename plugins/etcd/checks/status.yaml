@@ -109,7 +109,7 @@ probes:
     writer: control-plane
     wave: 2
     title: etcd status, alarms, and members (etcdctl)
-    quoted: '("(?:Endpoint|name|alarm)":"?[^",}]*"?|"errors":\[[^\]]*\]|"(?:dbSize\w*|leader|isLearner)":\w+)'
+    quoted: '("(?:Endpoint|name|alarm|version)":"?[^",}]*"?|"(?:errors|peerURLs)":\[[^\]]*\]|"(?:dbSize\w*|leader|isLearner|ID|raftIndex)":\w+)'
     ask: etcdctl --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} endpoint status --cluster -w table
     run: !file status.sh
     seconds: 20
