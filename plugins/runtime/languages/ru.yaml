@@ -834,13 +834,11 @@ texts:
       отсутствия сети на самом узле в логах нет.
   - en: Check the configured sandbox image and try to pull it.
     ru: Проверьте, какой образ sandbox задан, и попробуйте его скачать.
-  - en: Either import the pause image from another host,
-    ru: Либо импортируйте образ pause с другого хоста,
   - en: >-
-      or use a sandbox image from a reachable registry (set sandbox_image in containerd 1.x, pinned_images.sandbox in
+      Or use a sandbox image from a reachable registry (set sandbox_image in containerd 1.x, pinned_images.sandbox in
       2.x, or pause_image in CRI-O) and restart the runtime.
     ru: >-
-      либо укажите образ sandbox из доступного реестра (параметр sandbox_image в containerd 1.x, pinned_images.sandbox в
+      Либо укажите образ sandbox из доступного реестра (параметр sandbox_image в containerd 1.x, pinned_images.sandbox в
       2.x, pause_image в CRI-O) и перезапустите runtime.
   - en: 'If the node uses a proxy, set it in the runtime''s systemd unit too.'
     ru: 'Если узел использует прокси, задайте его и в systemd-юните runtime.'

@@ -40,11 +40,11 @@ decidedBy: [runtime.images, runtime.config, runtime.journal]
 steps:
   - text: Check the configured sandbox image and try to pull it.
     command: containerd config dump | grep -E 'sandbox(_image)? ='; crictl pull {seen.image}
-  - text: Either import the pause image from another host,
+  - text: Import the pause image from another host.
     command: ctr -n k8s.io images import pause.tar
     risk: 'One image is added to the node; nothing else changes.'
   - text: >-
-      or use a sandbox image from a reachable registry (set sandbox_image in containerd 1.x, pinned_images.sandbox in
+      Or use a sandbox image from a reachable registry (set sandbox_image in containerd 1.x, pinned_images.sandbox in
       2.x, or pause_image in CRI-O) and restart the runtime.
     command: systemctl restart containerd
     risk: Containers keep running; pods whose settings changed are recreated. Do one node at a time.
