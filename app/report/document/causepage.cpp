@@ -92,7 +92,7 @@ const Distribution &distributionFor(const QString &text, const CauseRule &cause,
 QString withoutPlaceholders(const QString &text, const CauseRule &cause, const KnowledgeBase &knowledge)
 {
     static const QRegularExpression value(QStringLiteral(
-        R"((?<!\$)\{(?|(node|component|subject|file)|(?!your\.)([a-z][\w-]*)\.name|(?:[a-z][\w-]*\.)+([\w-]+))\})"));
+        R"((?<!\$)\{(?|(node|component|subject|file)|(?!your\.|seen\.|match\.)([a-z][\w-]*)\.name|(?:[a-z][\w-]*\.)+([\w-]+))\})"));
     QString shown = distributionFor(text, cause, knowledge).filled(text);
     for (auto found = value.match(shown); found.hasMatch(); found = value.match(shown)) {
         shown.replace(found.capturedStart(), found.capturedLength(), found.captured(1).toUpper());
