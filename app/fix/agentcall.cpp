@@ -206,7 +206,9 @@ AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QB
     }
     if (instruction.kind == Do::Verify || instruction.kind == Do::Await) {
         const QString command = fixRun.plan.recovery.script + fixRun.plan.verificationOn(instruction.node);
-        return queryCall(command, command);
+        AgentCall call = queryCall(command, command);
+        call.arguments << fixRun.plan.id.toLatin1();
+        return call;
     }
     if (instruction.kind == Do::CheckPaths) {
         return queryCall(QStringLiteral(":"), allRequiredPaths(fixRun.plan, instruction.node));

@@ -506,10 +506,10 @@ gr_again() {
 }
 
 # Runs read-only command $2, which needs the paths in $3.
-# $KEEP is the future backup directory or its nearest existing parent.
+# $KEEP is the backup directory of fix $4, or before it has one, the nearest existing parent.
 gr_ask() {
     gr_fit "${3-}" || return
-    KEEP=$gr_top
+    KEEP=$gr_top${4:+/$4/backup}
     while [ ! -d "$KEEP" ]; do
         KEEP=${KEEP%/*}
         KEEP=${KEEP:-/}

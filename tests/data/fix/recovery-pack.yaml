@@ -23,4 +23,4 @@ recoveries:
       - {nodes: 'role=primary,option.upload', text: Take., run: 'cp -p "$KEEP/upload" uploaded'}
       - pointOfNoReturn: The state is replaced.
       - {nodes: role=other, receive: role=primary, text: Import., run: 'test ! -e obstacle; cat "$KEEP"/inbox.* >>log'}
-    verify: {says: it has a log, command: test -s log, stable: 1}
+    verify: {says: it has a log, command: 'test -s log && test -s "$KEEP/outbox"', stable: 1}
