@@ -444,7 +444,8 @@ void Investigation::Private::keepDiagnosis(const QVector<Node> &nodes)
     }
 }
 
-void Investigation::collect(const CollectOptions &options, const std::optional<QStringList> &only)
+void Investigation::collect(const CollectOptions &options, const std::optional<QStringList> &only,
+                            ChangeBaseline since)
 {
     QVector<Node> nodes;
     for (const NodeRecord &record : std::as_const(d->investigated.nodes)) {
@@ -453,15 +454,7 @@ void Investigation::collect(const CollectOptions &options, const std::optional<Q
             nodes.append(record.node);
         }
     }
-    collectNodes(nodes, options, ChangeBaseline::LastRun);
-}
-
-void Investigation::collectNode(const QString &node, const CollectOptions &options, ChangeBaseline since)
-{
-    const NodeRecord *record = d->investigated.node(node);
-    if (record != nullptr && record->node.via != Via::Offline && !d->collectorByNode.contains(node)) {
-        collectNodes({record->node}, options, since);
-    }
+    collectNodes(nodes, options, since);
 }
 
 void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOptions &options,

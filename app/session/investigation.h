@@ -74,12 +74,15 @@ public:
     /// The user reviewed and approved this ProxyCommand. Returns the nodes that were waiting for it.
     QStringList approveCommand(const QString &command);
 
-    /// From all nodes, or `only` these. The network tests run between nodes that are collected together.
-    void collect(const CollectOptions &options = {}, const std::optional<QStringList> &only = {});
     /// The baseline that changes() compares against.
     enum class ChangeBaseline { LastRun, KeepCurrent };
-    void collectNode(const QString &node, const CollectOptions &options = {},
-                     ChangeBaseline since = ChangeBaseline::LastRun);
+    /// From all nodes, or `only` these. The network tests run between nodes that are collected together.
+    void collect(const CollectOptions &options = {}, const std::optional<QStringList> &only = {},
+                 ChangeBaseline since = ChangeBaseline::LastRun);
+    void collectNode(const QString &node, const CollectOptions &options = {})
+    {
+        collect(options, QStringList{node});
+    }
     /// Stops all collection; keeps partial results.
     void cancel();
 

@@ -39,11 +39,17 @@ NodeOperations::NodeOperations(Investigation &investigation, FixRunner &fixRunne
       m_bar(new WatchBar(*m_watch, investigation, messages.window()))
 {
     connect(m_watch, &NodeWatch::ended, this, &NodeOperations::showWatchOutcome);
-    // The node is being changed again: watch and message are stale.
-    connect(&fixRunner, &FixRunner::stateChanged, this, [this] {
-        m_watch->stop();
+    // After another change or check, the outcome is stale.
+    const auto withdraw = [this] {
         if (m_outcome) {
             m_messages.withdraw(std::exchange(m_outcome, {})());
+        }
+    };
+    connect(&fixRunner, &FixRunner::stateChanged, m_watch, &NodeWatch::stop);
+    connect(&fixRunner, &FixRunner::stateChanged, this, withdraw);
+    connect(&investigation, &Investigation::collectingChanged, this, [withdraw](bool isCollecting) {
+        if (isCollecting) {
+            withdraw();
         }
     });
 }
@@ -105,7 +111,7 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
         findings.view()->openOutput(output, {output.node, output.probe, {}, 0, 0});
         // One new output among old ones would describe a state that never existed.
         if (!m_fixRunner.isChanging()) {
-            m_investigation.collectNode(output.node, m_options());
+            m_investigation.collect(m_options(), withWitnesses(output.node, m_investigation));
         }
     });
     connect(runner, &ProbeFollower::ended, this, [this, running](ProbeFollower::Reason reason) {
@@ -249,7 +255,7 @@ void NodeOperations::rediagnose(const QString &node)
 {
     if (!m_investigation.isCollecting() || m_watch->isWatching()) {
         node.isEmpty() ? m_investigation.collect(m_options())
-                       : m_investigation.collectNode(node, m_options());
+                       : m_investigation.collect(m_options(), withWitnesses(node, m_investigation));
         return;
     }
     // The running collection began before the change, so another must follow it.

@@ -4,6 +4,7 @@
 #include "session/fixing/nodewatch.h"
 
 #include "core/overallhealth.h"
+#include "core/vertexstate.h"
 
 #include <algorithm>
 
@@ -40,6 +41,37 @@ bool wasCancelled(const NodeRecord &record, const Case &investigated)
 
 } // namespace
 
+WatchGoal goalOf(const Plan &plan, const Diagnosis &before)
+{
+    WatchGoal goal{plan.clears, plan.stays};
+    for (const Finding &finding : before.findings) {
+        if (plan.isRecovery() && finding.health == Health::Degraded) {
+            goal.stays << findingKey(finding);
+        }
+    }
+    return goal;
+}
+
+QStringList withWitnesses(const QString &node, const Investigation &investigation)
+{
+    constexpr qsizetype kEnoughNodes = 8;
+    const QHash<QString, Health> healths = nodeHealths(investigation.diagnosis());
+    QStringList needed{node};
+    QStringList others;
+    for (const NodeRecord &record : investigation.currentCase().nodes) {
+        const QString &id = record.node.id;
+        if (id != node && !record.failure && investigation.progress(id).probesDone > 0) {
+            const bool isWitness =
+                isFaulty(healths.value(id, Health::Unknown)) || record.node.role == NodeRole::ControlPlane
+                || std::ranges::any_of(investigation.knowledge().probes(), [&](const Probe &probe) {
+                       return probe.isClusterWide && investigation.currentCase().artifact(id, probe.id);
+                   });
+            (isWitness ? needed : others).append(id);
+        }
+    }
+    return needed + others.mid(0, std::max<qsizetype>(0, kEnoughNodes - needed.size()));
+}
+
 NodeWatch::NodeWatch(Investigation &investigation, WatchTiming pace, QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
@@ -75,9 +107,9 @@ void NodeWatch::stop()
 void NodeWatch::look()
 {
     // Changes are relative to the node's original state, however many polls it takes.
-    m_investigation.collectNode(m_now.node, m_options,
-                                m_now.looks == 0 ? Investigation::ChangeBaseline::LastRun
-                                                 : Investigation::ChangeBaseline::KeepCurrent);
+    m_investigation.collect(m_options, withWitnesses(m_now.node, m_investigation),
+                            m_now.looks == 0 ? Investigation::ChangeBaseline::LastRun
+                                             : Investigation::ChangeBaseline::KeepCurrent);
     if (!m_investigation.isCollecting()) {
         stop(); // the node was removed or cannot be probed
         return;
@@ -88,6 +120,12 @@ void NodeWatch::look()
 
 void NodeWatch::handleCheckResult()
 {
+    // A check that the user started counts too, or the status would contradict the diagnosis.
+    if (m_isWatching && !m_now.isChecking && m_investigation.isCollecting()) {
+        m_pause.stop();
+        m_now.isChecking = true;
+        emit changed();
+    }
     if (!m_now.isChecking || m_investigation.isBusy()) {
         return;
     }
@@ -121,16 +159,22 @@ void NodeWatch::count(const NodeRecord &record)
     m_now.awaited = 0;
     m_now.staying = 0;
     for (const Finding &finding : m_investigation.diagnosis().findings) {
+        const QString id = findingKey(finding);
         if (finding.node != m_now.node) {
+            m_now.awaited += finding.health == Health::Failed && !m_goal.stays.contains(id) ? 1 : 0;
             continue;
         }
-        const QString id = findingKey(finding);
         const bool lacksOutput = isCutShort(finding.reason) || finding.reason == UnknownReason::NotPermitted;
         if (isFaulty(finding.health) && m_goal.stays.contains(id)) {
             ++m_now.staying;
         } else if (isFaulty(finding.health) || (lacksOutput && m_goal.clears.contains(id))) {
             ++m_now.awaited;
         }
+    }
+    // Its own checks can pass while it waits for a failed component of another node.
+    if (m_now.awaited + m_now.staying == 0
+        && nodeHealths(m_investigation.diagnosis()).value(m_now.node) == Health::Blocked) {
+        ++m_now.awaited;
     }
 }
 

@@ -5,6 +5,7 @@
 // Re-diagnoses a node after a change, with backoff, until it is healthy or the timeout expires. One node at a
 // time. Owned by the window; on its thread; the investigation outlives it.
 
+#include "fix/plan.h"
 #include "session/investigation.h"
 
 #include <QDeadlineTimer>
@@ -27,6 +28,15 @@ struct WatchGoal {
     QStringList stays; ///< not waited for
 };
 
+/// What `plan` predicts. A recovery predicts nothing: it must end all failures, and the warnings of `before`
+/// may stay.
+WatchGoal goalOf(const Plan &plan, const Diagnosis &before);
+
+/// `node`, and those that must be collected with it to judge a change there: the control plane and the nodes
+/// with a failure, which report on it, and a few more for the network tests. Only nodes that this process has
+/// reached are added.
+QStringList withWitnesses(const QString &node, const Investigation &investigation);
+
 class NodeWatch : public QObject {
     Q_OBJECT
 
@@ -41,7 +51,7 @@ public:
     struct WatchStatus {
         QString node;
         int looks = 0; ///< completed polls
-        int awaited = 0; ///< findings not yet healthy
+        int awaited = 0; ///< findings not yet healthy; of other nodes, only failures
         int staying = 0;
         bool isReached = true;
         bool isChecking = false;

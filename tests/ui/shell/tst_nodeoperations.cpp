@@ -343,6 +343,31 @@ private slots:
         QVERIFY(!watch.watchStatus().isReached);
     }
 
+    void watchCollectsTheNodesThatReportOnIt()
+    {
+        UiHarness harness;
+        QVERIFY(harness.diagnoseDemo());
+        Investigation &session = *harness.investigation;
+        Node local;
+        local.via = Via::Local;
+        local.name = QStringLiteral("localhost");
+        Node unreachable;
+        unreachable.endpoint = {QStringLiteral("root"), QStringLiteral("127.0.0.1"), 2};
+        const QStringList others = session.addNodes({local, unreachable});
+        session.collect({}, others);
+        QVERIFY(settles(harness));
+        QVERIFY2(session.progress(others.first()).probesDone > 0,
+                 qPrintable(session.currentCase().nodes.at(1).failure.value_or(ConnectFailure()).detail));
+        QSet<QString> collected;
+        NodeWatch watch(session, {1ms, 1ms, 0min});
+        connect(&session, &Investigation::artifactArrived, &watch,
+                [&](const QString &node) { collected << node; });
+        QSignalSpy ended(&watch, &NodeWatch::ended);
+        watch.start(onlyNode(harness), {}, {});
+        QVERIFY(ended.wait(kTimeout));
+        QCOMPARE(collected, QSet({onlyNode(harness), others.first()}));
+    }
+
     void controlCCopiesWhatIsSelectedAndTheCommandExistsOnANode()
     {
         UiHarness harness;

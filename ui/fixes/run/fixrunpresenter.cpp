@@ -326,14 +326,14 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
         return;
     }
     enter(Phase::Ended);
+    if (end.state == FixRunState::Applied && !isCopy()) {
+        emit applied(currentNodeId(), goalOf(m_now.plan, m_investigation.diagnosis()));
+    }
     if (m_now.plan.isRecovery() || !m_now.plan.peers.isEmpty()) {
         if (end.state == FixRunState::Applied || end.state == FixRunState::RolledBack) {
             emit clusterChanged();
         }
         return;
-    }
-    if (end.state == FixRunState::Applied) {
-        emit applied(currentNodeId(), {m_now.plan.clears, m_now.plan.stays});
     }
     if (end.state != FixRunState::Planned && !end.wasStopped) {
         emit rediagnoseRequested(currentNodeId());
@@ -412,6 +412,7 @@ FixRunPresenter::Choices FixRunPresenter::choices() const
     case FixRunState::RolledBack:
         return again | Close;
     case FixRunState::Applied:
+        return isCopy() ? Choices(Close) : undo | Close;
     case FixRunState::Stuck:
     case FixRunState::RollingBack:
         return undo | Close;
@@ -433,6 +434,13 @@ bool FixRunPresenter::isQueried() const
 }
 
 // In a case that was opened since, the machine may have another id.
+bool FixRunPresenter::isCopy() const
+{
+    const RecoveryRule *rule =
+        findBy(m_investigation.knowledge().recoveries(), m_now.plan.fix.id, &RecoveryRule::id);
+    return rule && onlyCopies(*rule);
+}
+
 QString FixRunPresenter::currentNodeId() const
 {
     const NodeRecord *found = findIf(m_investigation.currentCase().nodes, [&](const NodeRecord &record) {

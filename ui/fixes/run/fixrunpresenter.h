@@ -114,6 +114,7 @@ private:
     void onConnectionLost(const ConnectFailure &failure);
     void run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation = {});
     bool canRecheck() const;
+    bool isCopy() const; ///< of a backup: there is nothing to watch or roll back
     void nothingRuns();
     void forget();
     QString currentNodeId() const;
