@@ -88,21 +88,44 @@ void Timeline::addFact(const QString &node, const Fact &fact, TimelineUse use)
     event.component = componentOf(fact, event.subject);
 }
 
+/// Errors before the last healthy check or the last fix belong to an earlier failure.
+QDateTime earliestStart(const Case &investigated)
+{
+    QDateTime start = investigated.baseline.isLastHealthy ? investigated.baseline.snapshot.time : QDateTime();
+    for (const FixRunRecord &run : investigated.fixRuns) {
+        if (!run.events.isEmpty() && (!start.isValid() || run.events.last().at > start)) {
+            start = run.events.last().at;
+        }
+    }
+    return start;
+}
+
+/// So do those before a pause that is longer than the longest back-off of the kubelet.
 void Timeline::addFirstErrors(const QString &node)
 {
+    constexpr qint64 kLongestRetryMs = 6 * 60 * 1000;
+    const QDateTime start = earliestStart(m_eval.facts().investigated());
     for (const Signature &signature : m_knowledge.signatures()) {
         if (signature.noise || !isFaulty(signature.health)) {
             continue;
         }
-        for (const LogLine &line : m_eval.log().lines(node, signature.id)) {
-            if (!line.history && line.time) {
-                TimelineEvent &event =
-                    add(node, *line.time, TimelineKind::FirstError, m_eval.log().source(line));
-                event.component = signature.component;
-                event.subject = signature.id;
-                event.line = m_eval.textRenderer().evidence(LogEvidence{&signature, {line}}).lines.value(0);
-                break;
-            }
+        QVector<LogLine> lines = m_eval.log().lines(node, signature.id);
+        lines.removeIf([&](const LogLine &line) {
+            return line.history || !line.time
+                || (start.isValid()
+                    && *line.time - m_eval.facts().clockOffset(node) < start.toMSecsSinceEpoch());
+        });
+        std::ranges::stable_sort(lines, {}, &LogLine::time);
+        qsizetype first = lines.size() - 1;
+        while (first > 0 && *lines.at(first).time - *lines.at(first - 1).time <= kLongestRetryMs) {
+            --first;
+        }
+        if (first >= 0) {
+            const LogLine &line = lines.at(first);
+            TimelineEvent &event = add(node, *line.time, TimelineKind::FirstError, m_eval.log().source(line));
+            event.component = signature.component;
+            event.subject = signature.id;
+            event.line = m_eval.textRenderer().evidence(LogEvidence{&signature, {line}}).lines.value(0);
         }
     }
 }

@@ -36,6 +36,7 @@ private slots:
     void aStatusBeforeAStartIsOutdated();
     void completedProbeIsNotRepeated();
     void restartsAreOnTheTimeline();
+    void firstErrorIsThatOfTheCurrentFailure();
 
 private:
     PluginHost m_plugins;
@@ -195,6 +196,28 @@ void TestScenario::restartsAreOnTheTimeline()
         });
     QVERIFY(restart != m_found.timeline.cend());
     QCOMPARE(restart->time.time(), QTime(1, 48, 16));
+}
+
+void TestScenario::firstErrorIsThatOfTheCurrentFailure()
+{
+    QByteArray log;
+    for (const char *time : {"00:00", "20:00", "20:20", "20:40"}) {
+        log += "2026-03-16T01:" + QByteArray(time)
+            + "+00:00 cp1 kubelet[1]: Network plugin returns error: cni plugin not initialized\n";
+    }
+    Case pasted = caseFromText({log}, m_plugins.knowledge().probes());
+    const auto firstError = [&] {
+        const Diagnosis found = DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(pasted);
+        const auto event = std::ranges::find(found.timeline, TimelineKind::FirstError, &TimelineEvent::kind);
+        return event == found.timeline.cend() ? QDateTime() : event->time;
+    };
+    const QDateTime start = firstError();
+    QCOMPARE(start.time(), QTime(1, 20));
+    pasted.baseline.isLastHealthy = true;
+    pasted.baseline.snapshot.time = start.addSecs(10);
+    QCOMPARE(firstError(), start.addSecs(20));
+    pasted.fixRuns.emplace_back().events.emplace_back().at = start.addSecs(30);
+    QCOMPARE(firstError(), start.addSecs(40));
 }
 
 QTEST_GUILESS_MAIN(TestScenario)
