@@ -173,6 +173,15 @@ void FindingsView::setContent(const FindingsContent &content, std::shared_ptr<co
     m_context = std::make_unique<const DiagnosisContext>(content, std::move(phrases));
     const DiagnosisContext &context = *m_context;
     m_main->setContext(context);
+    // A node or component that was selected for an earlier failure would hide a new root cause.
+    if (const CauseVerdict cause = context.diagnosis.causes.value(0);
+        content.diagnosisPhase == DiagnosisPhase::Completed && isStatedCause(cause) && !cause.isOtherIssue) {
+        const QString key = cause.node + u'/' + cause.id;
+        if (const QString earlier = std::exchange(m_rootCause, key); !earlier.isEmpty() && earlier != key) {
+            m_graph->startFresh();
+            select({});
+        }
+    }
     m_findings->setFindings(listedChecks(context), content.names, *context.phrases);
     m_findingsPanel->setTitle(tr("All checks"));
     m_inspector->setOtherIssues(InspectorPage::otherIssues(context));
@@ -202,6 +211,7 @@ void FindingsView::resetSelection()
     delete std::exchange(m_text, nullptr);
     m_findings->startFresh();
     m_openedOn.clear();
+    m_rootCause.clear();
     m_main->startFresh();
     select({});
 }

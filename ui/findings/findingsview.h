@@ -97,6 +97,7 @@ private:
     std::unique_ptr<const DiagnosisContext> m_context; ///< never null
     std::optional<bool> m_prefersText; ///< the user's choice between pasted text and the graph
     bool m_isDrawerOpen = false;
+    QString m_rootCause; ///< "node/id" of the latest one
     QString m_openedOn; ///< the deepest failure, once the inspector has shown it
     DetailLink m_detailsSubject;
     QStackedWidget *m_layers;

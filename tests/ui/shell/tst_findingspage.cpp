@@ -141,6 +141,24 @@ private slots:
         QVERIFY(probeFor("systemctl restart containerd kubelet").isEmpty());
     }
 
+    void aNewRootCauseClearsTheSelection()
+    {
+        const Investigation &session = *m_harness->investigation;
+        FindingsContent content;
+        content.shown = session.currentCase();
+        content.diagnosis = session.diagnosis();
+        content.knowledge = session.knowledge();
+        const auto phrases = std::make_shared<const Phrases>(QString());
+        FindingsView shown;
+        shown.setContent(content, phrases);
+        shown.showVertex(node() + QStringLiteral("/etcd"));
+        shown.setContent(content, phrases);
+        QVERIFY(!shown.inspector()->page().subject.isNull());
+        content.diagnosis.causes.first().id = QStringLiteral("kubelet-stopped");
+        shown.setContent(content, phrases);
+        QVERIFY(shown.inspector()->page().subject.isNull());
+    }
+
     void aLongFindingGetsMoreLinesAndItsMenuOpensTheLog()
     {
         QTest::keyClick(m_harness->window.get(), Qt::Key_F, Qt::ControlModifier);
