@@ -165,6 +165,14 @@ texts:
     ru: 'Повторите ту же команду kubeadm upgrade: повторный запуск безопасен.'
   - en: Unknown or invalid flag in a control plane manifest
     ru: Неизвестный или некорректный флаг в манифесте control plane
+  - en: kube-apiserver on {node} rejects {seen.flag} and exits immediately
+    ru: kube-apiserver на {node} отклоняет {seen.flag} и сразу завершается
+  - en: kube-controller-manager on {node} rejects {seen.flag} and exits immediately
+    ru: kube-controller-manager на {node} отклоняет {seen.flag} и сразу завершается
+  - en: kube-scheduler on {node} rejects {seen.flag} and exits immediately
+    ru: kube-scheduler на {node} отклоняет {seen.flag} и сразу завершается
+  - en: etcd on {node} rejects {seen.flag} and exits immediately
+    ru: etcd на {node} отклоняет {seen.flag} и сразу завершается
   - en: A control plane container on {node} rejects {seen.flag} and exits immediately
     ru: Контейнер control plane на {node} отклоняет {seen.flag} и сразу завершается
   - en: The process exits at startup, and the kubelet restarts it with an increasing delay (CrashLoopBackOff).
@@ -183,12 +191,10 @@ texts:
       неизвестном admission-плагине.
   - en: Find the rejected flag in the static pod manifests.
     ru: Найдите в манифестах статических подов флаг из сообщения об ошибке.
-  - en: >-
-      Back up the manifest to another directory and correct the rejected flag; the kubelet restarts the pod
-      automatically.
-    ru: >-
-      Сохраните резервную копию манифеста в другом каталоге и исправьте отклонённый флаг; kubelet перезапустит под
-      автоматически.
+  - en: Back up the manifests to another directory.
+    ru: Сохраните копию манифестов в другом каталоге.
+  - en: Correct the rejected flag in its manifest. The kubelet restarts the pod automatically.
+    ru: Исправьте отклонённый флаг в его манифесте. kubelet перезапустит под автоматически.
   - en: The component restarts.
     ru: Компонент перезапустится.
   - en: Unknown flag in a control plane manifest

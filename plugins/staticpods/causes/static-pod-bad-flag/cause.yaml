@@ -3,10 +3,22 @@ component: static-pods
 title: Unknown or invalid flag in a control plane manifest
 sentence: A control plane container on {node} rejects {seen.flag} and exits immediately
 object:
-  - {if: 'seen static-pods.log.bad-flag in [apiserver.log, apiserver.log-after-edit]', flag: '{seen.flag}', in: kube-apiserver}
-  - {if: 'seen static-pods.log.bad-flag in [controller-manager.log]', flag: '{seen.flag}', in: kube-controller-manager}
-  - {if: 'seen static-pods.log.bad-flag in [scheduler.log]', flag: '{seen.flag}', in: kube-scheduler}
-  - {if: 'seen static-pods.log.bad-flag in [etcd.log]', flag: '{seen.flag}', in: etcd}
+  - if: 'seen static-pods.log.bad-flag in [apiserver.log, apiserver.log-after-edit]'
+    flag: '{seen.flag}'
+    in: kube-apiserver
+    sentence: kube-apiserver on {node} rejects {seen.flag} and exits immediately
+  - if: 'seen static-pods.log.bad-flag in [controller-manager.log]'
+    flag: '{seen.flag}'
+    in: kube-controller-manager
+    sentence: kube-controller-manager on {node} rejects {seen.flag} and exits immediately
+  - if: 'seen static-pods.log.bad-flag in [scheduler.log]'
+    flag: '{seen.flag}'
+    in: kube-scheduler
+    sentence: kube-scheduler on {node} rejects {seen.flag} and exits immediately
+  - if: 'seen static-pods.log.bad-flag in [etcd.log]'
+    flag: '{seen.flag}'
+    in: etcd
+    sentence: etcd on {node} rejects {seen.flag} and exits immediately
   - {flag: '{seen.flag}'}
   - {file: '{path.manifests}'}
 messages:
@@ -25,10 +37,10 @@ proof:
   all:
     - any: [seen static-pods.log.bad-flag, seen static-pods.log.bad-argument, seen static-pods.log.unknown-plugin]
     - any:
-        - static-pods.running[etcd] is false and static-pods.expected[etcd] exists
-        - static-pods.running[kube-apiserver] is false and static-pods.expected[kube-apiserver] exists
-        - static-pods.running[kube-controller-manager] is false and static-pods.expected[kube-controller-manager] exists
-        - static-pods.running[kube-scheduler] is false and static-pods.expected[kube-scheduler] exists
+        - static-pods.running[etcd] is false and given static-pods.expected[etcd] exists
+        - static-pods.running[kube-apiserver] is false and given static-pods.expected[kube-apiserver] exists
+        - static-pods.running[kube-controller-manager] is false and given static-pods.expected[kube-controller-manager] exists
+        - static-pods.running[kube-scheduler] is false and given static-pods.expected[kube-scheduler] exists
         - check apiserver.live is failed
 supports:
   - {if: seen static-pods.log.server-flag, weight: 3}
@@ -44,10 +56,9 @@ decidedBy: [apiserver.log, etcd.log, static-pods.manifests]
 steps:
   - text: Find the rejected flag in the static pod manifests.
     command: grep -n -- {seen.flag} {path.manifests}/*.yaml
-  - text: >-
-      Back up the manifest to another directory and correct the rejected flag; the kubelet restarts the pod
-      automatically.
+  - text: Back up the manifests to another directory.
     command: cp -a {path.manifests} /root/manifests.before
+  - text: Correct the rejected flag in its manifest. The kubelet restarts the pod automatically.
     risk: The component restarts.
 sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
 
