@@ -2639,6 +2639,10 @@
         <source>Automated fix: %1</source>
         <translation>Автоматическое исправление: %1</translation>
     </message>
+    <message>
+        <source>Alternative</source>
+        <translation>Другой вариант</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::FixRunCard</name>
@@ -3139,6 +3143,10 @@
     <message>
         <source>About these steps</source>
         <translation>Об этих шагах</translation>
+    </message>
+    <message>
+        <source>Or fix it manually on %1</source>
+        <translation>Или исправьте вручную на %1</translation>
     </message>
 </context>
 <context>

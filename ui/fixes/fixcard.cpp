@@ -13,7 +13,8 @@
 
 namespace gordian::ui {
 
-FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases &phrases, QWidget *parent)
+FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases &phrases, bool isFirst,
+                 QWidget *parent)
     : QFrame(parent)
 {
     makeCard(this);
@@ -31,7 +32,8 @@ FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases
     };
     const QString title = safeText(fix.title.in(phrases.language()));
     auto *pill = new Pill(this);
-    pill->setContent(PillTone::Accent, tr("Automated fix"), QStringLiteral("fix"));
+    pill->setContent(isFirst ? PillTone::Accent : PillTone::Neutral,
+                     isFirst ? tr("Automated fix") : tr("Alternative"), QStringLiteral("fix"));
     column->addWidget(pill);
     add(FontRole::Title, title, false);
     add(FontRole::Body, safeText(fix.effect.in(phrases.language())), false);
@@ -41,7 +43,9 @@ FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases
     preview->setObjectName(QStringLiteral("previewFix"));
     preview->setAccessibleName(tr("Preview: %1").arg(title));
     preview->setEnabled(unavailableReason.isEmpty());
-    makePrimary(preview);
+    if (isFirst) {
+        makePrimary(preview);
+    }
     row->addWidget(preview, 0, Qt::AlignTop);
     connect(preview, &QPushButton::clicked, this, &FixCard::previewRequested);
     setAccessibleName(tr("Automated fix: %1").arg(title));

@@ -16,7 +16,7 @@ class FixCard : public QFrame {
 
 public:
     /// With `unavailableReason` the fix is only described.
-    FixCard(const Fix &fix, const QString &unavailableReason, const Phrases &phrases,
+    FixCard(const Fix &fix, const QString &unavailableReason, const Phrases &phrases, bool isFirst,
             QWidget *parent = nullptr);
 
 signals:

@@ -273,6 +273,10 @@ void FixesPage::showCause(const QString &cause, const QString &node)
             && (node.isEmpty() || std::ranges::count(each.verdicts, node, &CauseVerdict::node) > 0);
     });
     if (offer != m_offers.cend()) {
+        // The result of an earlier fix would hide it.
+        if (m_presenter->phase() == FixRunPresenter::Phase::Ended && m_presenter->plan().cause != cause) {
+            m_presenter->close();
+        }
         m_isUserSelected = true;
         m_node = node;
         m_list->setCurrentIndex(m_model->index(int(offer - m_offers.cbegin())));
@@ -386,7 +390,7 @@ void FixesPage::showFixes(const CauseVerdict &cause)
     const auto addCard = [this](const Fix &fix) {
         const NodeRecord *record = m_investigation.currentCase().node(fix.node);
         auto *card = new FixCard(fix, record != nullptr ? unfixableReason(record->node) : QString(),
-                                 m_language.phrases(), m_steps);
+                                 m_language.phrases(), m_stepRows->isEmpty(), m_steps);
         m_stepRows->addWidget(card);
         m_stepRows->addSpacing(kSpaceSm);
         return card;
@@ -396,7 +400,10 @@ void FixesPage::showFixes(const CauseVerdict &cause)
         rule && cause.isRecoveryNext) {
         Fix summary = summaryOf(*rule);
         summary.node = cause.node;
-        connect(addCard(summary), &FixCard::previewRequested, this, &FixesPage::chooseRecoveryForCause);
+        connect(addCard(summary), &FixCard::previewRequested, this, [this, recovery = *rule] {
+            recovery.options.isEmpty() ? m_presenter->previewRecovery(recovery, {})
+                                       : chooseRecoveryForCause();
+        });
     }
     for (const Fix &fix : cause.fixes) {
         connect(addCard(fix), &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
@@ -404,7 +411,10 @@ void FixesPage::showFixes(const CauseVerdict &cause)
     if ((cause.isRecoveryNext || !cause.fixes.isEmpty()) && !cause.steps.isEmpty()) {
         auto *byHand = new TextLabel(FontRole::Title, m_steps);
         byHand->setContentsMargins(0, kSpaceMd, 0, kSpaceSm);
-        byHand->setText(tr("Or fix it manually, step by step"));
+        byHand->setText(cause.node.isEmpty()
+                            ? tr("Or fix it manually, step by step")
+                            : tr("Or fix it manually on %1")
+                                  .arg(safeText(nodeName(m_investigation.currentCase(), cause.node))));
         m_stepRows->addWidget(byHand);
     }
 }

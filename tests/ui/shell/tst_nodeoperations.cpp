@@ -265,6 +265,19 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(findVisible<QPushButton>(harness, "applyFix"), kTimeout);
     }
 
+    void aReadOnlyStepRunsFromTheFixPage()
+    {
+        UiHarness harness;
+        harness.window->show();
+        QVERIFY(harness.diagnoseDemo());
+        harness.window->goTo(Page::Fixes);
+        QTRY_VERIFY(findVisible<QPushButton>(harness, "runStep"));
+        QVERIFY(press(harness, "runStep"));
+        const auto *findings = harness.window->findChild<FindingsView *>();
+        QTRY_VERIFY_WITH_TIMEOUT(findings->isEvidenceOpen() && findings->isVisible(), kTimeout);
+        QVERIFY(settles(harness));
+    }
+
     void aClosedFixCanBeRolledBack()
     {
         UiHarness harness;
@@ -303,6 +316,9 @@ private slots:
                                  kTimeout);
         QVERIFY(press(harness, "stopWatching"));
         QVERIFY(!findVisible<QWidget>(harness, "watchBar"));
+        // Its result must not hide the fix of the root cause.
+        emit harness.window->findChild<FindingsView *>()->fixRequested(kCause, onlyNode(harness));
+        QTRY_VERIFY(findVisible<QPushButton>(harness, "previewFix"));
     }
 
     void aRestartStopsAllThatTheUnitRuns()
