@@ -1346,12 +1346,12 @@
         <translation>Различия</translation>
     </message>
     <message>
-        <source>Behind a cause</source>
-        <translation>Источник причины</translation>
+        <source>Explains a failure</source>
+        <translation>Объясняет сбой</translation>
     </message>
     <message>
-        <source>It is behind this cause: %1</source>
-        <translation>Из него следует причина: %1</translation>
+        <source>This change led to: %1</source>
+        <translation>К чему привело это изменение: %1</translation>
     </message>
 </context>
 <context>

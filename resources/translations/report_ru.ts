@@ -2977,10 +2977,6 @@
         <translation>Для этого изменения нет автоматического возврата.</translation>
     </message>
     <message>
-        <source>%1, which fails or is needed by what fails</source>
-        <translation>%1: не работает сам или нужен тому, что не работает</translation>
-    </message>
-    <message>
         <source>%1, at its next start</source>
         <translation>%1, при следующем запуске</translation>
     </message>
@@ -3071,10 +3067,6 @@
     <message>
         <source>Save the cluster and check it while it is healthy. Later diagnoses are then compared with that check.</source>
         <translation>Сохраните кластер и проверьте его, пока он исправен. Следующие диагностики будут сравниваться с этой проверкой.</translation>
-    </message>
-    <message>
-        <source>Values compared with %1: %2.</source>
-        <translation>Значений, сравнённых с %1: %2.</translation>
     </message>
     <message>
         <source>The first one likely explains a failure.</source>
@@ -3259,6 +3251,14 @@
     <message>
         <source>Upload failed: %1</source>
         <translation>Не удалось загрузить файл на узел: %1</translation>
+    </message>
+    <message>
+        <source>%1, which is on the path of the failure</source>
+        <translation>%1 — на пути сбоя</translation>
+    </message>
+    <message>
+        <source>Baseline: %1. Values compared: %2.</source>
+        <translation>Эталон: %1. Сравнено значений: %2.</translation>
     </message>
 </context>
 </TS>

@@ -75,7 +75,7 @@ void ChangePanel::setChange(const ReportedChange &change, const QString &section
     m_status->setContent(isCause ? PillTone::Amber : PillTone::Neutral,
                          !isCause              ? section
                              : change.isRevert ? tr("Likely cause")
-                                               : tr("Behind a cause"));
+                                               : tr("Explains a failure"));
     for (QWidget *part : QWidgetList{m_status, m_mark, m_revert}) {
         part->setVisible(!change.ids.isEmpty());
     }
@@ -88,8 +88,7 @@ void ChangePanel::setChange(const ReportedChange &change, const QString &section
     title->setObjectName(u"changeTitle"_s);
     m_content->addWidget(title);
     if (isCause && !change.isRevert) {
-        m_content->addWidget(
-            makeLabel(FontRole::Body, tr("It is behind this cause: %1").arg(change.sentence)));
+        m_content->addWidget(makeLabel(FontRole::Body, tr("This change led to: %1").arg(change.sentence)));
     }
     addCourse();
     addReasons();

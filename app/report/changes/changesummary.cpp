@@ -67,7 +67,7 @@ QVector<FaultRow> reasonsOf(const AssessedChange &change, const CaseFormatter &w
         ? QString()
         : words.on(words.componentName(change.reader, change.node), {change.node});
     const QString use = change.relevance <= Relevance::Related
-        ? words.say(QT_TRANSLATE_NOOP("report", "%1, which fails or is needed by what fails"))
+        ? words.say(QT_TRANSLATE_NOOP("report", "%1, which is on the path of the failure"))
         : change.relevance == Relevance::Pending
         ? words.say(QT_TRANSLATE_NOOP("report", "%1, at its next start"))
         : u"%1"_s;
@@ -175,7 +175,7 @@ QString detailOf(ChangeView view, const ChangeSummary &summary, const CaseFormat
                                            "Save the cluster and check it while it is healthy. Later "
                                            "diagnoses are then compared with that check."));
     }
-    const QString compared = words.say(QT_TRANSLATE_NOOP("report", "Values compared with %1: %2."))
+    const QString compared = words.say(QT_TRANSLATE_NOOP("report", "Baseline: %1. Values compared: %2."))
                                  .arg(words.phrases().timePoint(changes.baselineTime),
                                       words.phrases().number(changes.comparedValues));
     return summary.unfolded().value(0).cause.isEmpty()

@@ -133,6 +133,8 @@ void Narrator::addChange(const CauseVerdict &verdict, ReportedCause &cause) cons
             + m_words.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(verdict.changes.size() - 1);
     }
     if (verdict.changes.size() > 1 || !verdict.id.endsWith(u'.' + change->item)) {
+        // The change says more exactly what the trace would.
+        cause.faultRows.removeIf([&](const FaultRow &row) { return row.value == verdict.fault.related; });
         cause.faultRows.prepend(
             {change->isSinceWorking()
                  ? m_words.say(QT_TRANSLATE_NOOP("report", "Changed"))
