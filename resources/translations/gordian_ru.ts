@@ -2024,8 +2024,8 @@
         <translation>Продолжить</translation>
     </message>
     <message>
-        <source>Type %1 to pass the point of no return</source>
-        <translation>Введите %1, чтобы пройти точку невозврата</translation>
+        <source>Type “%1” to pass the point of no return</source>
+        <translation>Введите «%1», чтобы пройти точку невозврата</translation>
     </message>
 </context>
 <context>
@@ -2850,10 +2850,6 @@
         <translation>Восстановление не завершено, откат невозможен. Продолжите его.</translation>
     </message>
     <message>
-        <source>Paused at the point of no return.</source>
-        <translation>Приостановлено в точке невозврата.</translation>
-    </message>
-    <message>
         <source>Checking %1 for a fix started by another workstation. No changes are made.</source>
         <translation>Поиск на %1 исправления, запущенного с другого компьютера. Изменения не вносятся.</translation>
     </message>
@@ -3036,6 +3032,18 @@
     <message>
         <source>Click Roll back. Later, also after restarting Gordian, use “Roll back a fix” on the Fix page.</source>
         <translation>Нажмите «Откатить». Позже, в том числе после перезапуска Gordian, используйте «Откатить исправление» на странице «Исправление».</translation>
+    </message>
+    <message>
+        <source>Downloaded to %1</source>
+        <translation>Скачано в %1</translation>
+    </message>
+    <message>
+        <source>The recovery cannot start. Nothing was changed.</source>
+        <translation>Восстановление невозможно начать. Ничего не изменено.</translation>
+    </message>
+    <message>
+        <source>Paused at the point of no return. What was stopped stays down until you continue or roll back.</source>
+        <translation>Пауза перед точкой невозврата. Остановленные компоненты не работают, пока вы не продолжите или не выполните откат.</translation>
     </message>
 </context>
 <context>
@@ -4723,12 +4731,12 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::OptionFields</name>
     <message>
-        <source>%1 (optional)</source>
-        <translation>%1 (необязательно)</translation>
-    </message>
-    <message>
         <source>&amp;Browse…</source>
         <translation>&amp;Обзор…</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Необязательно</translation>
     </message>
 </context>
 <context>

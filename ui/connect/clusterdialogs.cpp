@@ -169,8 +169,8 @@ QPushButton *ClusterDialogs::ask(const Request &request,
         }
     }
     dialog->layout()->setSizeConstraint(QLayout::SetFixedSize);
-    (request.name ? confirm : cancel)->setDefault(true);
-    (request.name ? static_cast<QWidget *>(name) : cancel)->setFocus();
+    (request.name || field ? confirm : cancel)->setDefault(true);
+    (request.name ? name : field ? field : cancel)->setFocus();
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, this, [this, apply, dialog, name, problem] {
         if (const auto done = apply(name->text().trimmed())) {

@@ -43,6 +43,7 @@ void DiscoveredHosts::look()
     const auto find = [inspected = m_investigation.currentCase()] {
         QVector<DiscoveredNode> finds = discoverNodes(inspected);
         inheritFromSshConfig(finds, inspected, QString());
+        std::ranges::stable_sort(finds, {}, [](const DiscoveredNode &each) { return each.node.name; });
         return finds;
     };
     onWorker(this, find, [this, id = m_investigation.currentCase().id](const QVector<DiscoveredNode> &finds) {

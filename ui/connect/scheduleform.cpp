@@ -30,6 +30,7 @@ ScheduleForm::ScheduleForm(SavedCluster cluster, const QString &webhookUrl, cons
       m_result(new TextLabel(FontRole::Body, this))
 {
     addIntervals();
+    setFocusProxy(m_interval);
     m_level->addItems({tr("New failures and warnings"), tr("New failures only")});
     m_level->setCurrentIndex(m_cluster.schedule.reportsOnlyOutages);
     m_channel->addItems({tr("Desktop notification"), tr("Desktop notification and webhook")});

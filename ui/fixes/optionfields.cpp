@@ -44,7 +44,7 @@ QWidget *OptionFields::makeField(const FixOption &option)
     auto *text = new QLineEdit(option.value, field);
     text->setObjectName(QStringLiteral("answer"));
     text->setAccessibleName(safeText(option.title.in(m_language)));
-    text->setPlaceholderText(option.isRequired ? option.id : tr("%1 (optional)").arg(option.id));
+    text->setPlaceholderText(option.isRequired ? QString() : tr("Optional"));
     text->setEchoMode(option.isSecret ? QLineEdit::Password : QLineEdit::Normal);
     connect(text, &QLineEdit::textChanged, this, [this, option](const QString &typed) {
         setAnswer(option.id, option.isSecret ? typed : typed.trimmed());

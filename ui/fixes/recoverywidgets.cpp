@@ -72,7 +72,7 @@ void ConfirmationBar::refresh()
     if (isHidden()) {
         m_typed->clear();
     }
-    m_prompt->setText(tr("Type %1 to pass the point of no return").arg(wanted));
+    m_prompt->setText(tr("Type “%1” to pass the point of no return").arg(wanted));
     m_typed->setAccessibleName(m_prompt->text());
     m_continue->setText(tr("Continue"));
     m_continue->setEnabled(m_typed->text() == wanted);

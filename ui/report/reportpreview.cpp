@@ -52,10 +52,11 @@ void ReportPreview::setPieces(const QVector<DocumentPiece> &pieces)
     refill();
 }
 
-// Always reserves space for the scroll bar: showing or hiding it must not change the width.
+// Always reserves space for the scroll bar: showing or hiding it must not change the width. The focus
+// frame takes some too.
 int ReportPreview::paperWidth() const
 {
-    return std::max(1, contentsRect().width() - verticalScrollBar()->sizeHint().width());
+    return std::max(1, contentsRect().width() - verticalScrollBar()->sizeHint().width() - kSpaceXs);
 }
 
 void ReportPreview::refill()

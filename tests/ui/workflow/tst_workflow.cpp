@@ -175,8 +175,8 @@ void TestWorkflow::restoreSnapshot(const User &user)
             && user.press("Preview"));
     QVERIFY(user.waitFor(R"(Apply \d+ step)"));
     checkScreen("restore");
-    QVERIFY(user.press(R"(Apply \d+ step)") && user.waitFor<QLineEdit>("Type etcd-restore", kTimeout));
-    QVERIFY(user.type<QLineEdit>("Type etcd-restore", QStringLiteral("etcd-restore"))
+    QVERIFY(user.press(R"(Apply \d+ step)") && user.waitFor<QLineEdit>("Type “etcd-restore", kTimeout));
+    QVERIFY(user.type<QLineEdit>("Type “etcd-restore", QStringLiteral("etcd-restore"))
             && user.press("Continue"));
     QVERIFY(finishRecovery(user));
     QVERIFY(runsOnLabNode(QStringLiteral("kubectl get configmap before")));

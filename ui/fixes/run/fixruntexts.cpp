@@ -22,6 +22,8 @@ QString FixRunTexts::headline() const
     case Phase::Preview:
         return m_now.plan.isAllowed()
             ? tr("Planned changes on %1. Nothing has been changed yet.").arg(nodeName())
+            : m_now.plan.isRecovery()
+            ? tr("The recovery cannot start. Nothing was changed.")
             : tr("The fix cannot be applied. Nothing was changed on %1.").arg(nodeName());
     case Phase::RollbackPreview:
         return tr("Planned rollback on %1. It starts only after you confirm.").arg(nodeName());
@@ -64,7 +66,8 @@ QString FixRunTexts::endText() const
         return tr("Could not start the fix.");
     }
     if (m_now.end.awaitsConfirmation) {
-        return tr("Paused at the point of no return.");
+        return tr(
+            "Paused at the point of no return. What was stopped stays down until you continue or roll back.");
     }
     if (m_now.isPastRollback && m_now.end.state != FixRunState::Applied) {
         return tr("The recovery is incomplete and cannot be rolled back. Resume it.");
@@ -78,7 +81,10 @@ QString FixRunTexts::endText() const
     }
     switch (m_now.end.state) {
     case FixRunState::Applied:
-        return tr("Applied and verified on %1.").arg(nodeName());
+        return tr("Applied and verified on %1.").arg(nodeName())
+            + (m_now.plan.recovery.download.isEmpty()
+                   ? QString()
+                   : u' ' + tr("Downloaded to %1").arg(safeText(m_now.plan.recovery.download)));
     case FixRunState::RolledBack:
         if (isIrreversible()) {
             return tr("Rolled back on %1, except for irreversible steps. The backup was kept.")
