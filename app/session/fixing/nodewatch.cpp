@@ -121,7 +121,8 @@ void NodeWatch::look()
 void NodeWatch::handleCheckResult()
 {
     // A check that the user started counts too, or the status would contradict the diagnosis.
-    if (m_isWatching && !m_now.isChecking && m_investigation.isCollecting()) {
+    if (m_isWatching && !m_now.isChecking && m_investigation.isCollecting()
+        && m_investigation.progress(m_now.node).state == ConnectState::Running) {
         m_pause.stop();
         m_now.isChecking = true;
         emit changed();
