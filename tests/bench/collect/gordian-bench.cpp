@@ -291,7 +291,7 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
     std::printf("\n%d probes on each of %d nodes (an sshd for every 16, a port each), %d kB each, %d at "
                 "once, no delay\n",
                 plan.probes, plan.nodes, plan.kilobytes, atOnce);
-    runGordian(plan, sshd, sshd.ports());
+    runGordian(plan, sshd, sshd.ports().mid(0, atOnce)); // fills the caches
     const Cost ours = median(plan.rounds, [&] { return runGordian(plan, sshd, sshd.ports()); });
     print(QStringLiteral("gordian"), ours, ours);
     const auto pssh = [&](const QString &what, const QString &flags, const QString &rest) {
