@@ -23,6 +23,15 @@ jobs:
       - run: installer/test
       - run: tests/accuracy/replay
 
+  # The nearest thing to a Mac: its compiler, and a recent Qt.
+  clang:
+    runs-on: ubuntu-latest
+    container: debian:testing
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates clang
+      - uses: actions/checkout@v4
+      - run: CXX=clang++ installer/run
+
   sanitizers:
     strategy:
       fail-fast: false
