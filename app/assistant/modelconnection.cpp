@@ -20,15 +20,13 @@ constexpr int kListTimeoutMs = 15'000;
 constexpr int kHttpOk = 200;
 
 /// Qt ignores the variable with which curl and OpenSSL take a private CA.
-void trustPrivateCa([[maybe_unused]] QNetworkRequest &request)
+void trustPrivateCa(QNetworkRequest &request)
 {
-#if QT_CONFIG(ssl)
     if (QFile file(qEnvironmentVariable("SSL_CERT_FILE")); file.exists() && file.open(QIODevice::ReadOnly)) {
         QSslConfiguration tls = request.sslConfiguration();
         tls.setCaCertificates(QSslConfiguration::systemCaCertificates() + QSslCertificate::fromDevice(&file));
         request.setSslConfiguration(tls);
     }
-#endif
 }
 
 tl::expected<QByteArray, ModelFailure> bodyOf(QNetworkReply &reply)
