@@ -2,8 +2,8 @@ language: ru
 texts:
   - en: Kubernetes distribution service was stopped
     ru: Служба дистрибутива Kubernetes остановлена
-  - en: 'The {unit.kubelet} service on {node} was stopped: its unit is {kubelet.unit-active}'
-    ru: 'Служба {unit.kubelet} на {node} остановлена; состояние юнита: {kubelet.unit-active}'
+  - en: 'The {unit.kubelet} service on {node} was stopped: its unit is {kubelet.unit-active} and {kubelet.unit-enabled}'
+    ru: 'Служба {unit.kubelet} на {node} остановлена; состояние юнита: {kubelet.unit-active}, {kubelet.unit-enabled}'
   - en: >-
       If the service had exited on its own, systemd would have restarted it, so it was stopped by a command. Older versions exit with an error when
       stopped and the unit shows as failed. Existing containers keep running, but they are not monitored, and no new ones start.

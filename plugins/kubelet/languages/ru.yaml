@@ -859,8 +859,8 @@ texts:
     ru: Недавние запуски и остановки юнитов systemd
   - en: kubelet is stopped
     ru: kubelet остановлен
-  - en: 'The kubelet on {node} was stopped: its unit is {kubelet.unit-active}'
-    ru: 'kubelet на {node} остановлен; состояние юнита: {kubelet.unit-active}'
+  - en: 'The kubelet on {node} was stopped: its unit is {kubelet.unit-active} and {kubelet.unit-enabled}'
+    ru: 'kubelet на {node} остановлен; состояние юнита: {kubelet.unit-active}, {kubelet.unit-enabled}'
   - en: >-
       The kubelet was stopped; its log shows no crash. Existing static pods keep running, but no pods are started or monitored.
     ru: >-

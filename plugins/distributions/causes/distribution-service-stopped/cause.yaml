@@ -1,7 +1,7 @@
 cause: distribution-service-stopped
 component: kubelet
 title: Kubernetes distribution service was stopped
-sentence: 'The {unit.kubelet} service on {node} was stopped: its unit is {kubelet.unit-active}'
+sentence: 'The {unit.kubelet} service on {node} was stopped: its unit is {kubelet.unit-active} and {kubelet.unit-enabled}'
 object:
   - {if: distribution.service exists, unit: '{unit.kubelet}', actual: not running, expected: running}
   - {unit: '{unit.kubelet}', actual: not running}

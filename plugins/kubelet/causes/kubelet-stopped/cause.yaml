@@ -1,7 +1,7 @@
 cause: kubelet-stopped
 component: kubelet
 title: kubelet is stopped
-sentence: 'The kubelet on {node} was stopped: its unit is {kubelet.unit-active}'
+sentence: 'The kubelet on {node} was stopped: its unit is {kubelet.unit-active} and {kubelet.unit-enabled}'
 object: {unit: '{unit.kubelet}', actual: not running, expected: running}
 messages:
   - 'Kubelet stopped posting node status'
