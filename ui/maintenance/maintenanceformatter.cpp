@@ -195,8 +195,7 @@ QVector<MaintenanceRow> MaintenanceFormatter::checkRows(const QString &kind,
     const int passed =
         int(open.removeIf([](const PreflightEntry &each) { return each.health == Health::Healthy; }));
     QVector<MaintenanceRow> rows;
-    for (const PreflightEntry &entry :
-         open.mid(0, open.size() == kMaxListedItems + 1 ? -1 : kMaxListedItems)) {
+    for (const PreflightEntry &entry : open.mid(0, kMaxListedItems)) {
         const RecoveryRule *rule = findBy(m_state.recoveries, entry.recovery, &RecoveryRule::id);
         rows.append(
             {badge(entry.health),
