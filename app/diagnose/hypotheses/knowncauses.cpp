@@ -68,6 +68,7 @@ private:
     void state(CauseVerdict &verdict) const;
     void pointToObject(Hypothesis &hypothesis) const;
     bool hasConflictingProof() const;
+    QVector<Evidence> quotedProof() const;
     const Component *failingProgram(const QVector<Evidence> &proof) const;
     Hypothesis hypothesis(const Impact &impact) const;
 
@@ -249,6 +250,15 @@ bool CauseEvaluation::hasConflictingProof() const
            });
 }
 
+/// What healthy nodes have too comes last: a reader may stop at the first quotation.
+QVector<Evidence> CauseEvaluation::quotedProof() const
+{
+    QVector<Evidence> proof = textRenderer().evidence(m_proof.evidenceSet);
+    const QVector<Evidence> fault = textRenderer().evidence(m_fault.evidenceSet);
+    std::ranges::stable_partition(proof, [&](const Evidence &each) { return overlap(fault, {each}); });
+    return proof;
+}
+
 /// A cause that several programs can have belongs to the one whose log proves it.
 const Component *CauseEvaluation::failingProgram(const QVector<Evidence> &proof) const
 {
@@ -290,7 +300,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.node = m_node;
     verdict.component = m_rule.component;
     verdict.weight = m_for.weight - m_against.weight + m_rule.prior;
-    verdict.proof = textRenderer().evidence(hasProof() ? m_proof.evidenceSet : EvidenceSet());
+    verdict.proof = hasProof() ? quotedProof() : QVector<Evidence>();
     if (const Component *writer = failingProgram(verdict.proof)) {
         verdict.component = writer->id;
         result.broken = QStringList{vertexId(m_node, writer->id)};

@@ -34,6 +34,7 @@ private slots:
     void oneHealthyApiServerIsEnough();
     void independentFaultsAreBothNamed();
     void aSettledNodeHasNoOtherCause();
+    void theProofBeginsWithTheFault();
     void unconfirmedCauseListsNextChecks();
     void ruledOutCausesHaveReason_data();
     void ruledOutCausesHaveReason();
@@ -167,6 +168,19 @@ void TestDiagnose::aSettledNodeHasNoOtherCause()
     for (const CoverageGap &gap : found.coverage.gaps) {
         QVERIFY2(gap.node != QLatin1String("cp1") || !gap.couldChangeVerdict, qPrintable(gap.probe));
     }
+}
+
+void TestDiagnose::theProofBeginsWithTheFault()
+{
+    const KnowledgeBase knowledge =
+        chain()
+            .cause(QStringLiteral("apiserver-stopped"), QStringLiteral("apiserver"),
+                   QStringLiteral(R"("proof": "given runtime.state is active and apiserver.state is dead")"))
+            .load();
+    CaseBuilder builder = controlPlane("active", "active", "dead");
+    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built());
+    const auto firstLine = [](const Evidence &each) { return each.lines.value(0); };
+    QCOMPARE(mapped(found.causes.value(0).proof, firstLine).join(u' '), u"state=dead state=active");
 }
 
 void TestDiagnose::unconfirmedCauseListsNextChecks()
