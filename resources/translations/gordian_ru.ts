@@ -5782,8 +5782,16 @@ file:    %5, line %6</source>
         <translation>Откатить…</translation>
     </message>
     <message>
-        <source>Hide this fix and take no further action. The backup stays on the node.</source>
-        <translation>Скрыть это исправление и больше ничего не делать. Резервная копия останется на узле.</translation>
+        <source>Dismiss…</source>
+        <translation>Скрыть…</translation>
+    </message>
+    <message>
+        <source>Once dismissed, it cannot be resumed. The completed steps stay in effect, and the backup stays on the node.</source>
+        <translation>После этого продолжить будет нельзя. Выполненные шаги останутся в силе, а резервная копия — на узле.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
+#include <QMessageBox>
 #include <QPushButton>
 
 namespace gordian::ui {
@@ -63,15 +64,27 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
         });
         row->addWidget(button);
     }
-    auto *leave = new QPushButton(tr("Dismiss"), line);
+    auto *leave = new QPushButton(tr("Dismiss…"), line);
     makeFlat(leave);
     leave->setObjectName(QStringLiteral("leaveRemembered"));
     leave->setAccessibleName(leave->text() + QStringLiteral(": ") + text);
-    leave->setToolTip(tr("Hide this fix and take no further action. The backup stays on the node."));
     leave->setEnabled(!m_presenter.isBusy());
-    connect(leave, &QPushButton::clicked, &m_presenter, [this, id] { m_presenter.leave(id); });
+    connect(leave, &QPushButton::clicked, this, [this, id, text] { confirmDismissal(id, text); });
     row->addWidget(leave);
     m_lines->addWidget(line);
+}
+
+void UnfinishedBar::confirmDismissal(const QString &id, const QString &text)
+{
+    auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Dismiss"), text, QMessageBox::NoButton, this);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(tr("Once dismissed, it cannot be resumed. The completed steps stay in effect, and "
+                               "the backup stays on the node."));
+    box->setDefaultButton(box->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    connect(box->addButton(tr("Dismiss"), QMessageBox::DestructiveRole), &QPushButton::clicked, &m_presenter,
+            [this, id] { m_presenter.leave(id); });
+    box->open();
 }
 
 } // namespace gordian::ui

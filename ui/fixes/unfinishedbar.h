@@ -28,6 +28,7 @@ signals:
 
 private:
     void addLine(const QString &id, const QString &text, bool isRollbackOnly, bool isPastRollback);
+    void confirmDismissal(const QString &id, const QString &text);
 
     FixRunPresenter &m_presenter;
     QVBoxLayout *m_lines;

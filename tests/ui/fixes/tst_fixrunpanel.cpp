@@ -12,6 +12,7 @@
 #include <QDir>
 #include <QFile>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -37,6 +38,7 @@ private slots:
     void aRefusalLeavesNothingToApply();
     void reportsRollbackOfIneffectiveFix();
     void reportsDisconnectAndResumes();
+    void dismissalNeedsConfirmation();
     void findsInterruptedFixOnNextStart();
     void stopAllowsResumeOrRollback();
     void discardsCanceledPreview();
@@ -219,19 +221,35 @@ void TestFixRunPanel::reportsDisconnectAndResumes()
     QCOMPARE(harness.presenter.words().headline(), QStringLiteral("Applied and verified on cp-1."));
 }
 
+void interruptFix(FixSandbox &scene)
+{
+    UiHarness killed(scene);
+    QVERIFY(killed.previews());
+    constexpr int someCall = 10;
+    killed.transports.next = {Cut::FaultTiming::BeforeTheCall, someCall};
+    killed.button("applyFix")->click();
+    QVERIFY(killed.reaches(Phase::Lost));
+    QVERIFY(killed.presenter.unfinished().isEmpty()); // it is the one shown
+}
+
+void TestFixRunPanel::dismissalNeedsConfirmation()
+{
+    FixSandbox scene;
+    interruptFix(scene);
+    UiHarness harness(scene);
+    harness.bar.findChild<QPushButton *>(QStringLiteral("leaveRemembered"))->click();
+    QCOMPARE(harness.presenter.unfinished().size(), 1);
+    const auto *box = harness.bar.findChild<QMessageBox *>();
+    QCOMPARE(box->buttonRole(box->defaultButton()), QMessageBox::RejectRole);
+    box->buttons().value(box->buttons().first() == box->defaultButton() ? 1 : 0)->click();
+    QVERIFY(harness.presenter.unfinished().isEmpty());
+}
+
 void TestFixRunPanel::findsInterruptedFixOnNextStart()
 {
     FixSandbox scene;
     const QByteArray before = scene.everything();
-    {
-        UiHarness killed(scene);
-        QVERIFY(killed.previews());
-        constexpr int someCall = 10;
-        killed.transports.next = {Cut::FaultTiming::BeforeTheCall, someCall};
-        killed.button("applyFix")->click();
-        QVERIFY(killed.reaches(Phase::Lost));
-        QVERIFY(killed.presenter.unfinished().isEmpty()); // it is the one shown
-    }
+    interruptFix(scene);
     UiHarness harness(scene);
     QCOMPARE(harness.presenter.unfinished().size(), 1);
     QVERIFY(!harness.bar.isHidden());
