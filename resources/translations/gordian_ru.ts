@@ -4106,12 +4106,12 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Возраст снимков неизвестен</translation>
     </message>
     <message>
-        <source>They were uploaded.</source>
-        <translation>Они загружены с другого компьютера.</translation>
-    </message>
-    <message>
         <source>Uploaded snapshot</source>
         <translation>Загруженный снимок</translation>
+    </message>
+    <message>
+        <source>They were uploaded, or are dated in the future.</source>
+        <translation>Они загружены с другого компьютера или датированы будущим временем.</translation>
     </message>
 </context>
 <context>

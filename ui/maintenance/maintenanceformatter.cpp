@@ -293,10 +293,13 @@ MaintenanceSection MaintenanceFormatter::certificates() const
 MaintenanceRow MaintenanceFormatter::latestSnapshot() const
 {
     const ClusterOverview &overview = m_state.overview;
-    const DatastoreSnapshot *latest =
-        findIf(overview.backups, [](const DatastoreSnapshot &each) { return each.time.isValid(); });
+    constexpr qint64 kClockToleranceSeconds = 3600;
+    const DatastoreSnapshot *latest = findIf(overview.backups, [this](const DatastoreSnapshot &each) {
+        return each.time.isValid() && m_state.now.secsTo(each.time) < kClockToleranceSeconds;
+    });
     if (!latest && !overview.backups.isEmpty()) {
-        return {Health::Degraded, tr("The age of the snapshots is unknown"), tr("They were uploaded.")};
+        return {Health::Degraded, tr("The age of the snapshots is unknown"),
+                tr("They were uploaded, or are dated in the future.")};
     }
     if (!latest) {
         return overview.backupDirectories.isEmpty()

@@ -123,6 +123,8 @@ private slots:
         QCOMPARE(actions.last().options.first().value, u"/root/a.db");
         state.overview.backups.first().time = state.now.addSecs(-3600);
         QCOMPARE(contentOf(state).lead.health, Health::Healthy);
+        state.overview.backups.first().time = state.now.addDays(3);
+        QCOMPARE(contentOf(state).lead.health, Health::Degraded);
     }
 
     void aResultTurnsGrayAfterADayOrAChange()
