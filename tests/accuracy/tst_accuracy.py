@@ -92,12 +92,10 @@ class Records(unittest.TestCase):
                 store.record_first_attempt(row, path)
             self.assertEqual([row["outcome"] for row in store.read_table(path)], ["wrong", "unknown"])
 
-    def test_the_readme_has_one_current_table_and_leaves_the_rest_to_the_benchmark(self):
-        path = store.HERE.parents[1] / "README.md"
-        readme = path.read_text()
+    def test_the_readme_has_one_table_and_leaves_the_rest_to_the_benchmark(self):
+        readme = (store.HERE.parents[1] / "README.md").read_text()
         self.assertIn("(resources/docs/reference/accuracy.md)", readme)
-        self.assertEqual([each[2] for each in tables.BLOCK.finditer(readme)], ["overview"])
-        self.assertEqual(readme, tables.regenerated(path, tables.recorded_blocks()))
+        self.assertEqual([each[2] for each in tables.BLOCK.finditer(readme)], ["incidents"])
 
     def test_the_totals_count_every_first_attempt(self):
         attempts = [{"round": name, "group": "Lab", "outcome": outcome} for name, outcome in [

@@ -97,8 +97,9 @@ class Results(unittest.TestCase):
             return "\nsome-fix@1\n" in results.tested_fixes([dataclasses.replace(FIXED, revisions="some-fix@1", **changes)])
         self.assertEqual([is_tested(), is_tested(healthy="no"), is_tested(reboot="no"), is_tested(rollback="no")], [True, False, False, False])
 
-    def test_the_table_is_current(self):
+    def test_the_tables_are_current(self):
         self.assertEqual(results.DOCUMENT.read_text(), results.document(KINDS, results.read(results.BASELINE)))
+        self.assertEqual(results.README.read_text(), results.readme(KINDS, results.read(results.BASELINE)))
 
 
 class Jobs(unittest.TestCase):

@@ -11,8 +11,10 @@ from accuracy.scoring import rank
 from .incident import OUTSIDE
 
 BASELINE = store.HERE / "incidents.tsv"
-DOCUMENT = pathlib.Path(__file__).resolve().parents[3] / "resources/docs/reference/incidents.md"
-TESTED_FIXES = pathlib.Path(__file__).resolve().parents[3] / "plugins/tested-fixes.txt"
+TOP = pathlib.Path(__file__).resolve().parents[3]
+README = TOP / "README.md"
+DOCUMENT = TOP / "resources/docs/reference/incidents.md"
+TESTED_FIXES = TOP / "plugins/tested-fixes.txt"
 YES, NO, NOT_APPLICABLE = "yes", "no", "-"
 ROOT_CAUSE = "root cause"
 GOALS = ("cause", "wrong_confirmed", "healthy", "agrees", "reboot", "rollback")
@@ -95,24 +97,31 @@ def share(results, condition):
     return f"{count} of {len(results)}" if results else NOT_APPLICABLE
 
 
+def figures(kinds, results, tiers):
+    chosen = [kind for kind in kinds if kind.tier in tiers]
+    run = [results[kind.name] for kind in chosen if kind.name in results]
+    fixable = [results[kind.name] for kind in chosen if kind.name in results and kind.fixable != OUTSIDE]
+    fixed = [each for each in fixable if each.meets("healthy")]
+    return {"Incidents run": f"{len(run)} of {len(chosen)}",
+            "Root cause named": share(run, lambda each: each.meets("cause")),
+            "A wrong cause confirmed": share(run, lambda each: not each.meets("wrong_confirmed")),
+            "Fix offered": share(fixable, lambda each: each.offer != NO),
+            "**Healthy again**": share(fixable, lambda each: each.meets("healthy")),
+            "Gordian agrees with the health check": share(run, lambda each: each.meets("agrees")),
+            "Still healthy after a reboot": share(fixed, lambda each: each.meets("reboot")),
+            "Rollback exact": share([each for each in run if each.rollback in (YES, NO)], lambda each: each.meets("rollback")),
+            "Median seconds to healthy": f"{statistics.median(int(each.seconds) for each in fixed):.0f}" if fixed else NOT_APPLICABLE}
+
+
 def totals(kinds, results):
     """A Markdown table with one column for each tier."""
-    def column(tiers):
-        chosen = [kind for kind in kinds if kind.tier in tiers]
-        run = [results[kind.name] for kind in chosen if kind.name in results]
-        fixable = [results[kind.name] for kind in chosen if kind.name in results and kind.fixable != OUTSIDE]
-        fixed = [each for each in fixable if each.meets("healthy")]
-        return {"Incidents run": f"{len(run)} of {len(chosen)}",
-                "Root cause named": share(run, lambda each: each.meets("cause")),
-                "A wrong cause confirmed": share(run, lambda each: not each.meets("wrong_confirmed")),
-                "Fix offered": share(fixable, lambda each: each.offer != NO),
-                "**Healthy again**": share(fixable, lambda each: each.meets("healthy")),
-                "Gordian agrees with the health check": share(run, lambda each: each.meets("agrees")),
-                "Still healthy after a reboot": share(fixed, lambda each: each.meets("reboot")),
-                "Rollback exact": share([each for each in run if each.rollback in (YES, NO)], lambda each: each.meets("rollback")),
-                "Median seconds to healthy": f"{statistics.median(int(each.seconds) for each in fixed):.0f}" if fixed else NOT_APPLICABLE}
-    columns = [column(tiers) for tiers in ((1,), (2,), (1, 2), (3,))]
+    columns = [figures(kinds, results, tiers) for tiers in ((1,), (2,), (1, 2), (3,))]
     return table(["", "Tier 1", "Tier 2", "Both", "Tier 3"], [[name, *(each[name] for each in columns)] for name in columns[0]])
+
+
+def readme(kinds, results):
+    """The text of the README, with the totals of the first two tiers."""
+    return tables.regenerated(README, {"incidents": tables.table(["The most frequent incidents", "Result"], figures(kinds, results, (1, 2)).items())})
 
 
 def table(heads, rows):
