@@ -66,10 +66,11 @@ void TestGordianctlSignals::init()
     m_home->write(QStringLiteral("known_hosts"), m_server->knownHostsLine().trimmed() + '\n');
 }
 
+// Probes of missing programs end first, and give no check anything to evaluate.
 bool TestGordianctlSignals::someArrived() const
 {
     const auto kept = CaseStore::read(m_home->path(QStringLiteral("c.gordian")));
-    return kept && kept->artifacts.size() >= 10;
+    return kept && std::ranges::count(kept->artifacts, ArtifactState::Collected, &Artifact::state) >= 10;
 }
 
 std::unique_ptr<QProcess> TestGordianctlSignals::startAndCollectSome()
