@@ -67,7 +67,9 @@ QByteArrayList writesIn(const QByteArray &trace)
     QByteArrayList writes;
     bool hasOwnTmpfs = false;
     for (const QByteArray &line : trace.split('\n')) {
-        hasOwnTmpfs = hasOwnTmpfs || line.contains(R"(mount("gordian", "/proc/fs", "tmpfs")");
+        // Since util-linux 2.39, mount uses fsconfig(2) instead of mount(2).
+        hasOwnTmpfs = hasOwnTmpfs || line.contains(R"(mount("gordian", "/proc/fs", "tmpfs")")
+            || line.contains(R"(FSCONFIG_SET_STRING, "source", "gordian")");
         // Shells open any > target with O_CREAT; neither of the first two is a regular file.
         if (line.contains("\"/dev/null\"") || line.contains("\"/proc/self/fd/0\"")
             || (hasOwnTmpfs && line.contains("\"/proc/self/fd/6/"))) {
