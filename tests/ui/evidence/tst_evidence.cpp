@@ -6,6 +6,7 @@
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "ui/findings/sample.h"
+#include "ui/menuclick.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -176,9 +177,7 @@ private slots:
         QCoreApplication::sendEvent(view.editor()->viewport(), &click);
         auto *menu = view.findChild<QMenu *>(QStringLiteral("evidenceMenu"));
         QVERIFY(menu);
-        QTest::mouseClick(
-            menu, Qt::LeftButton, {},
-            menu->actionGeometry(menu->findChild<QAction *>(QStringLiteral("filterByThis"))).center());
+        test::clickItem(menu, menu->findChild<QAction *>(QStringLiteral("filterByThis")));
         QCOMPARE(view.editor()->page().numbers, (QList{100, 200}));
         QVERIFY(!view.markdown().contains(u"line 101"));
     }

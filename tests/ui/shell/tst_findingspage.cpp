@@ -15,6 +15,7 @@
 #include "graph/graphview.h"
 #include "support/sourcetree.h"
 #include "ui/findings/visiblerows.h"
+#include "ui/menuclick.h"
 #include "ui/shell/situations.h"
 
 #include <QClipboard>
@@ -178,7 +179,7 @@ private slots:
             return each->text().remove(u'&') == QLatin1String("Open log");
         });
         QVERIFY(log != actions.cend());
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(*log).center());
+        test::clickItem(menu, *log);
         QVERIFY(view().isEvidenceOpen());
     }
 

@@ -14,6 +14,7 @@
 #include "shared/recent.h"
 #include "shell/frame/framebuttons.h"
 #include "shell/windowactions.h"
+#include "ui/menuclick.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
@@ -861,9 +862,7 @@ void TestFrame::everyListOfNodesHasTheirMenu()
         }
         QMenu *menu = menuOf(list, row);
         QVERIFY2(menu, list);
-        const QAction *action = m_harness->find<QWidget>(list)->findChild<QAction *>(QLatin1String(name));
-        QTest::mouseClick(menu, Qt::LeftButton, {},
-                          menu->actionGeometry(const_cast<QAction *>(action)).center());
+        test::clickItem(menu, m_harness->find<QWidget>(list)->findChild<QAction *>(QLatin1String(name)));
     };
     for (const auto &[list, page] :
          {std::pair{"clusterNodes", Page::Report}, std::pair{"connectNodes", Page::Connect},

@@ -12,6 +12,7 @@
 #include "session/fixing/restart.h"
 #include "session/terminalcommand.h"
 #include "shell/nodeoperations.h"
+#include "ui/menuclick.h"
 #include "ui/shell/uiharness.h"
 
 #include <QApplication>
@@ -290,7 +291,7 @@ private slots:
         QVERIFY(press(harness, "closeFix") && press(harness, "rollBackApplied"));
         auto *menu = harness.find<QMenu>("appliedFixes");
         QVERIFY(menu && menu->actions().size() == 1);
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().value(0)).center());
+        test::clickItem(menu, menu->actions().value(0));
         QVERIFY(press(harness, "confirmRollback"));
         QTRY_COMPARE_WITH_TIMEOUT(firstCause(harness), kCause, kTimeout);
         QVERIFY(settles(harness) && press(harness, "closeFix"));
@@ -460,8 +461,7 @@ private slots:
         QApplication::sendEvent(harness.find<QListView>("fixCauses")->viewport(), &click);
         auto *menu = harness.find<QMenu>("fixesMenu");
         QVERIFY(menu);
-        QTest::mouseClick(menu, Qt::LeftButton, {},
-                          menu->actionGeometry(harness.find<QAction>("watchNode")).center());
+        test::clickItem(menu, harness.find<QAction>("watchNode"));
         QVERIFY(readable(*harness.find<QWidget>("watchBar")).contains(u"Watching twin"));
     }
 
