@@ -54,12 +54,12 @@ QByteArray levelName(QtMsgType type)
 QString threadName()
 {
     const QThread *thread = QThread::currentThread();
-    if (!thread->objectName().isEmpty()) {
-        return thread->objectName();
+    // Whatever name the version of Qt gives it.
+    if (const QCoreApplication *application = QCoreApplication::instance();
+        application != nullptr && application->thread() == thread) {
+        return QStringLiteral("main");
     }
-    const QCoreApplication *application = QCoreApplication::instance();
-    return application != nullptr && application->thread() == thread ? QStringLiteral("main")
-                                                                     : QStringLiteral("worker");
+    return thread->objectName().isEmpty() ? QStringLiteral("worker") : thread->objectName();
 }
 
 QByteArray now()
