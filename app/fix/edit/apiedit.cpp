@@ -100,8 +100,7 @@ QByteArray shownValue(const Json &value)
 }
 
 /// Without `to`, it only tests.
-QString patchCommand(const Action &action, const QString &uid, const Json &from,
-                     const std::optional<Json> &to)
+QString patchCommand(const Action &action, const QString &uid, const Json &from, const Json *to)
 {
     const QString pointer = jsonPointerOf(fieldOfAction(action));
     Json patch = Json::array({{{"op", "test"}, {"path", "/metadata/uid"}, {"value", uid}},
@@ -134,7 +133,7 @@ LocalizedText withManagerWarning(LocalizedText risk, const QString &manager)
 PlannedAction asCommand(const Action &action, const QString &uid, const Json &before, const Json &after)
 {
     const QString dryRun = u" --dry-run=server"_s;
-    const QString patch = patchCommand(action, uid, before, after);
+    const QString patch = patchCommand(action, uid, before, &after);
     PlannedAction planned;
     planned.action = action;
     planned.action.kind = Action::Kind::Command;
@@ -144,11 +143,11 @@ PlannedAction asCommand(const Action &action, const QString &uid, const Json &be
     planned.action.command = u"%1 -o yaml >\"$KEEP/%2.yaml\" &&\n%3"_s.arg(
         kubectlCall(action, u"get"_s), QString(action.apiObject).replace(u'/', u'.'), patch);
     // The undo also runs after a patch that failed.
-    planned.action.undo = u"%1 >/dev/null 2>&1 ||\n%2"_s.arg(patchCommand(action, uid, before, {}) + dryRun,
-                                                             patchCommand(action, uid, after, before));
+    planned.action.undo = u"%1 >/dev/null 2>&1 ||\n%2"_s.arg(
+        patchCommand(action, uid, before, nullptr) + dryRun, patchCommand(action, uid, after, &before));
     // The API server drops most fields that are false, 0 or empty.
     if (!before.is_null() && (after == false || after == 0 || after == "")) {
-        planned.action.undo += u" ||\n"_s + patchCommand(action, uid, Json(), before);
+        planned.action.undo += u" ||\n"_s + patchCommand(action, uid, Json(), &before);
     }
     planned.isDone = before == after;
     planned.before = shownValue(before);
