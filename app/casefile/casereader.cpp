@@ -177,7 +177,8 @@ Result<Case> CaseStore::read(const QString &path)
     if (file.peek(16) == QByteArray("SQLite format 3", 16)) {
         file.close();
         if (QFileInfo(path + QStringLiteral("-wal")).size() > 0) {
-            open(path); // checkpoints the WAL of a killed process; a live one holds the lock
+            // Checkpoints the WAL of a killed process; a live one holds the lock.
+            std::ignore = open(path);
         }
         read = fromLiveDatabase(path);
         if (!read && read.error().code != ErrorCode::NotAGordianFile && isTruncatedDatabase(path)) {

@@ -248,7 +248,7 @@ CaseStore::CaseStore() : d(std::make_unique<Private>())
 
 CaseStore::~CaseStore()
 {
-    gather(); // on failure, closing the database checkpoints the WAL
+    std::ignore = gather(); // on failure, closing the database checkpoints the WAL
 }
 
 Result<std::unique_ptr<CaseStore>> CaseStore::create(const QString &path, const Case &initial,

@@ -97,7 +97,7 @@ CaseDatabase::~CaseDatabase()
                "closed on a thread that did not open it");
     if (database().isOpen()) {
         if (m_mode == Mode::ReadWrite) {
-            run(QStringLiteral("PRAGMA journal_mode=DELETE"));
+            std::ignore = run(QStringLiteral("PRAGMA journal_mode=DELETE"));
         }
         database().close();
     }

@@ -227,7 +227,7 @@ Result<void> rememberHostKey(const QString &file, const QString &hostId, const H
                                                                    : ErrorCode::FileNotWritable,
                        known.errorString(), {{QStringLiteral("path"), file}});
     };
-    makePrivateFile(file); // usually exists
+    std::ignore = makePrivateFile(file); // usually exists
     if (!known.open(QIODevice::ReadWrite | QIODevice::Append | QIODevice::Unbuffered)) {
         return refused();
     }
