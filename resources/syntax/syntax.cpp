@@ -4,7 +4,7 @@
 // Some archivers require at least one source file, even in a resource-only library.
 namespace gordian {
 
-extern const char *const SyntaxDirectory;
+extern const char *const kSyntaxDirectory;
 const char *const kSyntaxDirectory = ":/org.kde.syntax-highlighting/syntax-addons";
 
 } // namespace gordian
