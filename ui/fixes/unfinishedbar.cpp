@@ -79,8 +79,9 @@ void UnfinishedBar::confirmDismissal(const QString &id, const QString &text)
     auto *box = new QMessageBox(QMessageBox::NoIcon, tr("Dismiss"), text, QMessageBox::NoButton, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(tr("Once dismissed, it cannot be resumed. The completed steps stay in effect, and "
-                               "the backup stays on the node."));
+    box->setInformativeText(
+        tr("Once dismissed, it cannot be resumed. The completed steps stay in effect, and "
+           "the backup stays on the node."));
     box->setDefaultButton(box->addButton(tr("Cancel"), QMessageBox::RejectRole));
     connect(box->addButton(tr("Dismiss"), QMessageBox::DestructiveRole), &QPushButton::clicked, &m_presenter,
             [this, id] { m_presenter.leave(id); });

@@ -433,7 +433,6 @@ bool FixRunPresenter::isQueried() const
     return isBusy() && !m_investigation.questions().isEmpty();
 }
 
-// In a case that was opened since, the machine may have another id.
 bool FixRunPresenter::isCopy() const
 {
     const RecoveryRule *rule =
@@ -441,6 +440,7 @@ bool FixRunPresenter::isCopy() const
     return rule && onlyCopies(*rule);
 }
 
+// In a case that was opened since, the machine may have another id.
 QString FixRunPresenter::currentNodeId() const
 {
     const NodeRecord *found = findIf(m_investigation.currentCase().nodes, [&](const NodeRecord &record) {
