@@ -1,6 +1,7 @@
 have journalctl || na no-journal
 lately=$(journalctl -q -u {unit.kubelet} --since=-40s -o cat --no-pager) || exit 1
-# A tenant's text can follow within a write, so only its first line counts, and only in messages about the network.
+# last NAME SECONDS MESSAGE ERROR: counts the kubelet's messages that start with MESSAGE and contain ERROR.
+# A tenant's text can follow within a write, so only its first line counts.
 last() {
   case $lately in
   *[Pp]lugin* | *'cni config'*) ;;
@@ -11,12 +12,14 @@ last() {
   esac
   printf '%s ' "$1"
   journalctl -q -u {unit.kubelet} --since="-$2s" -o short-iso-precise --no-pager 2>/dev/null |
-    awk -v error="$3" '!seen[$1]++ && $0 ~ error &&
-      /^[^]]*\]: [EW][^]]*\] "?(Container runtime network not ready|RunPodSandbox|Error (validating|adding))/ { n++ }
+    awk -v message="^($3)" -v error="$4" '!seen[$1]++ && sub(/^[^]]*\]: [EW][^]]*\] "?/, "") &&
+      $0 ~ message && $0 ~ error { n++ }
       END { print n + 0 }'
 }
-last not-ready 20 'NetworkPluginNotReady|cni plugin not initialized|cni config uninitialized'
-last program-missing 40 'failed to find plugin'
+# This count proves causes, so it excludes the errors of a sandbox: they quote the settings of its pod.
+last not-ready 20 'Container runtime network not ready' \
+  'NetworkPluginNotReady|cni plugin not initialized|cni config uninitialized'
+last program-missing 40 'RunPodSandbox|Error (validating|adding)' 'failed to find plugin'
 setting dir 'conf_dir =' "$ROOT{path.runtime-config}"
 [ -n "$dir" ] || dir={path.cni-config}
 dir=$ROOT$dir

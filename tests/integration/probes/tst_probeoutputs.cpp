@@ -22,6 +22,7 @@ class TestProbeOutputs : public QObject {
 private slots:
     void initTestCase() { QVERIFY(m_plugins.load({}, {}).has_value()); }
     void calicoPolicyIsNotABinary();
+    void countsNoTenantTextAsANetworkError();
     void stripsPasswordFromUrl();
     void skipsUnusedCertificates();
     void aFlagIsReadInEveryForm_data();
@@ -101,6 +102,18 @@ void TestProbeOutputs::keepsOnlyKnownKernelParameters()
     QByteArrayList said = answer(node, "host.boots").trimmed().split('\n');
     said.removeIf([](const QByteArray &line) { return line.endsWith(" default"); });
     QCOMPARE(said, QByteArrayList({"boot ipv6.disable 1", "boot Linux 6.1.0-18-amd64", "boot selinux 0"}));
+}
+
+void TestProbeOutputs::countsNoTenantTextAsANetworkError()
+{
+    test::FakeNode node;
+    QVERIFY(node.make({}) && node.putProgram(QStringLiteral("journalctl"), R"(cat <<'END'
+09:00:01 cp1 kubelet[7]: E0105 09:00:01.0 7 kubelet.go:3] "Container runtime network not ready" networkReady="cni plugin not initialized"
+09:00:02 cp1 kubelet[7]: E0105 09:00:02.0 7 log.go:32] "RunPodSandbox from runtime service failed" err="no profile: cni plugin not initialized"
+09:00:03 cp1 kubelet[7]: E0105 09:00:03.0 7 log.go:32] "RunPodSandbox from runtime service failed" err="failed to find plugin"
+END)"));
+    const QByteArray said = answer(node, "cni.errors");
+    QVERIFY2(said.startsWith("not-ready 1\nprogram-missing 1\n"), said.constData());
 }
 
 void TestProbeOutputs::stripsPasswordFromUrl()
