@@ -19,7 +19,7 @@ STUCK = "partially rolled back: action required"
 class KnownFix:
     """A fix as defined in its pack."""
     id: str
-    causes: list
+    causes: list          # empty for a fix that is written for a kind of object
     irreversible: int     # number of steps that the pack marks as irreversible
 
 
@@ -29,7 +29,7 @@ def known_fixes():
     for name, fix in records("fixes").items():
         # A step may be the name of a shared action.
         steps = [shared[step] if isinstance(step, str) else step for step in fix["actions"]]
-        found[name] = KnownFix(name, fix["causes"], sum(bool(step.get("irreversible")) for step in steps))
+        found[name] = KnownFix(name, fix.get("causes", []), sum(bool(step.get("irreversible")) for step in steps))
     return found
 
 
