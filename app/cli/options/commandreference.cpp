@@ -260,7 +260,7 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
                    CliText::tr("List certificate expiry dates")),
             option(u"--dry-run"_s, u"recover"_s, assign(a.fixVerb, FixVerb::Plan),
                    CliText::tr("Show the plan and change nothing")),
-            option(u"--confirm NAME"_s, u"recover,fix resume"_s, into(a.confirmation),
+            option(u"--confirm NAME"_s, u"recover,fix apply,fix resume"_s, into(a.confirmation),
                    CliText::tr("Pass the point of no return of the recovery with this name")),
             option(u"--fix ID"_s, u"fix plan,fix apply"_s, into(a.fix),
                    CliText::tr("The fix or recovery to use (default: the next step of the diagnosis)")),
