@@ -111,7 +111,7 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
         findings.view()->openOutput(output, {output.node, output.probe, {}, 0, 0});
         // One new output among old ones would describe a state that never existed.
         if (!m_fixRunner.isChanging()) {
-            m_investigation.collect(m_options(), withWitnesses(output.node, m_investigation));
+            m_investigation.collect(m_options(), withRelatedNodes(output.node, m_investigation));
         }
     });
     connect(runner, &ProbeFollower::ended, this, [this, running](ProbeFollower::Reason reason) {
@@ -255,7 +255,7 @@ void NodeOperations::rediagnose(const QString &node)
 {
     if (!m_investigation.isCollecting() || m_watch->isWatching()) {
         node.isEmpty() ? m_investigation.collect(m_options())
-                       : m_investigation.collect(m_options(), withWitnesses(node, m_investigation));
+                       : m_investigation.collect(m_options(), withRelatedNodes(node, m_investigation));
         return;
     }
     // The running collection began before the change, so another must follow it.

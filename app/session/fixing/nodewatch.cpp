@@ -52,7 +52,7 @@ WatchGoal goalOf(const Plan &plan, const Diagnosis &before)
     return goal;
 }
 
-QStringList withWitnesses(const QString &node, const Investigation &investigation)
+QStringList withRelatedNodes(const QString &node, const Investigation &investigation)
 {
     constexpr qsizetype kEnoughNodes = 8;
     const QHash<QString, Health> healths = nodeHealths(investigation.diagnosis());
@@ -61,12 +61,12 @@ QStringList withWitnesses(const QString &node, const Investigation &investigatio
     for (const NodeRecord &record : investigation.currentCase().nodes) {
         const QString &id = record.node.id;
         if (id != node && !record.failure && investigation.progress(id).probesDone > 0) {
-            const bool isWitness =
+            const bool isRelated =
                 isFaulty(healths.value(id, Health::Unknown)) || record.node.role == NodeRole::ControlPlane
                 || std::ranges::any_of(investigation.knowledge().probes(), [&](const Probe &probe) {
                        return probe.isClusterWide && investigation.currentCase().artifact(id, probe.id);
                    });
-            (isWitness ? needed : others).append(id);
+            (isRelated ? needed : others).append(id);
         }
     }
     return needed + others.mid(0, std::max<qsizetype>(0, kEnoughNodes - needed.size()));
@@ -107,7 +107,7 @@ void NodeWatch::stop()
 void NodeWatch::look()
 {
     // Changes are relative to the node's original state, however many polls it takes.
-    m_investigation.collect(m_options, withWitnesses(m_now.node, m_investigation),
+    m_investigation.collect(m_options, withRelatedNodes(m_now.node, m_investigation),
                             m_now.looks == 0 ? Investigation::ChangeBaseline::LastRun
                                              : Investigation::ChangeBaseline::KeepCurrent);
     if (!m_investigation.isCollecting()) {

@@ -35,7 +35,7 @@ WatchGoal goalOf(const Plan &plan, const Diagnosis &before);
 /// `node`, and those that must be collected with it to judge a change there: the control plane and the nodes
 /// with a failure, which report on it, and a few more for the network tests. Only nodes that this process has
 /// reached are added.
-QStringList withWitnesses(const QString &node, const Investigation &investigation);
+QStringList withRelatedNodes(const QString &node, const Investigation &investigation);
 
 class NodeWatch : public QObject {
     Q_OBJECT
