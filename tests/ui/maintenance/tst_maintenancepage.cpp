@@ -157,9 +157,11 @@ private slots:
         const auto &page = *harness.window->findChild<MaintenancePage *>();
         QCOMPARE(harness.window->size(), size);
         QVERIFY(page.widget()->width() <= page.viewport()->width());
-        const QStringList problems =
-            test::clippedTexts(page) + test::overlappingSiblings(page) + test::unnamedControls(page);
-        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+        const auto problems = [&] {
+            return test::clippedTexts(page) + test::overlappingSiblings(page) + test::unnamedControls(page);
+        };
+        // The cards are filled by a worker, and laid out afterward.
+        QTRY_VERIFY2(problems().isEmpty(), qPrintable(problems().join(u'\n')));
     }
 };
 
