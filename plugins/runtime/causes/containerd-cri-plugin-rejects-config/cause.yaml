@@ -15,7 +15,12 @@ impact: containerd is active but does not serve CRI. The node is NotReady and no
 diagnosis: ctr plugins ls shows the CRI plugin in the error state, and containerd logs "failed to load plugin" for it.
 proof: runtime.cri-plugin is error and seen runtime.log.cri-plugin-failed
 excludedBy:
-  any: [runtime.cri-disabled is true, seen runtime.log.legacy-systemd-cgroup, seen runtime.log.cri-lacks-services]
+  any:
+    - runtime.cri-disabled is true
+    - seen runtime.log.legacy-systemd-cgroup
+    # The CRI plugin needs the metadata store. containerd 2 words that failure like one of the configuration.
+    - runtime.needed-plugin[bolt] is error or seen runtime.log.database-invalid
+    - seen runtime.log.cri-lacks-services
 supports:
   - moderate: seen kubelet.log.cri-unimplemented and seen runtime.log.registry-host-files
   - moderate: runtime.cri-plugin is error
