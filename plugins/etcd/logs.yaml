@@ -24,6 +24,8 @@ signatures:
   etcd.log.corrupt:
     component: etcd
     title: etcd cannot read its data
+    # Not the runtime's log: containerd also uses bbolt. k3s runs etcd in the kubelet's unit.
+    in: [etcd.log, kubelet.journal, kubelet.journal-errors]
     pattern:
       - '[Ff]ailed to open database.*(?:invalid|checksum|too small|version mismatch)'
       - 'invalid database'
