@@ -29,6 +29,14 @@ bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
         && (isShared ? isSame || one.fault.related == object.name : isSame && one.node == other.node);
 }
 
+/// Whether the setting of `traced` was found by a part of the object's name alone, such as the registry of an
+/// image. It is then about another object.
+bool sharesOnlyAPart(const QString &object, const Candidate &traced)
+{
+    return !traced.object.isEmpty() && object.contains(traced.object)
+        && traced.setting.contains(traced.object) && !traced.setting.contains(object);
+}
+
 /// Whether `later` names a field of the object that `first` only names, and unlike it has a fix.
 bool fixesSameObject(const CauseVerdict &first, const CauseVerdict &later)
 {
@@ -290,7 +298,7 @@ void Grader::select(Candidate candidate)
     const bool isRelated = isSameObject || overlap(better->evidence(), candidate.evidence());
     // An API object that is only suspected would read as part of a confirmed cause.
     const bool isGuess = candidate.isApiObject && !candidate.isObserved() && better->isObserved();
-    const bool isSameFault = !isGuess
+    const bool isSameFault = !isGuess && !sharesOnlyAPart(better->verdict.fault.object.name, candidate)
         && (candidate.vertex() == better->vertex()
             || (!candidate.isConsequence && (!better->isObserved() || isRelated)));
     const QString file = candidate.settingEvidence.value(0).source.section;
