@@ -24,6 +24,13 @@ namespace {
 /// Longer than systemd's kubelet restart delay, and than an API server's wait for etcd.
 constexpr int kCauseWaitSeconds = 45;
 
+QString actionHeading(const Plan &plan, int action, ActionState state, const Phrases &phrases)
+{
+    return QStringLiteral("%1. %2 [%3]")
+        .arg(action + 1)
+        .arg(actionText(plan.actions.at(action), phrases), phrases.actionState(state));
+}
+
 } // namespace
 
 FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
@@ -359,6 +366,10 @@ void FixCommand::showOutput(const QByteArray &lines)
 {
     const QStringList all = QString::fromUtf8(lines).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     for (const QString &line : m_arguments.quiet ? QStringList() : all) {
+        // Without its own heading, the output would read as that of the previous step.
+        if (const auto action = std::exchange(m_silentAction, {})) {
+            m_terminal.say(actionHeading(m_plan, *action, ActionState::Running, m_phrases));
+        }
         m_terminal.say(QStringLiteral("  ") + Terminal::harmless(line));
     }
 }
@@ -366,11 +377,14 @@ void FixCommand::showOutput(const QByteArray &lines)
 void FixCommand::showAction(int action, ActionState state)
 {
     showOutput(std::exchange(m_output, {}));
-    if (state != ActionState::Running && action < m_plan.actions.size()) {
-        m_terminal.say(
-            QStringLiteral("%1. %2 [%3]")
-                .arg(action + 1)
-                .arg(actionText(m_plan.actions.at(action), m_phrases), m_phrases.actionState(state)));
+    m_silentAction.reset();
+    if (action >= m_plan.actions.size()) {
+        return;
+    }
+    if (state == ActionState::Running) {
+        m_silentAction = action;
+    } else {
+        m_terminal.say(actionHeading(m_plan, action, state, m_phrases));
     }
 }
 

@@ -77,6 +77,7 @@ private:
     Plan m_plan;
     QString m_typedAnswers; ///< as options, for the command that repeats the plan
     QByteArray m_output; ///< current step's output, from the last line start; untrusted
+    std::optional<int> m_silentAction; ///< the running step, until it prints something
     std::optional<QDeadlineTimer> m_symptomsDeadline; ///< to clear
     std::optional<QDeadlineTimer> m_causeDeadline; ///< to show
     bool m_recheckAnnounced = false;

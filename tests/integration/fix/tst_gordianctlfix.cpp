@@ -36,6 +36,7 @@ class TestGordianctlFix : public QObject {
 private slots:
     void initTestCase();
     void appliesOnlyWithPlanHash();
+    void printsOutputUnderItsOwnStep();
     void advertisesOnlyAFixThatCanBeApplied();
     void rechecksIntermittentCause();
     void rejectsUnknownFixImmediately();
@@ -160,7 +161,26 @@ void TestGordianctlFix::appliesOnlyWithPlanHash()
              QJsonValue(QStringLiteral("undone")));
 }
 
-/// A kubelet that restarts every ten seconds can be running when probed.
+void TestGordianctlFix::printsOutputUnderItsOwnStep()
+{
+    FixSandbox scene;
+    const QByteArray lastAction = R"("ru": "Установить."}})";
+    QVERIFY(installPack(
+        packFor(scene.path(QStringLiteral("etc/config.toml")))
+            .replace(
+                lastAction,
+                lastAction
+                    + R"(, {"run": "echo some output", "undo": "true", "text": {"en": "Talk.", "ru": "Сказать."}})")));
+    const QStringList named{QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port()),
+                            QStringLiteral("--fix"), QStringLiteral("scene-switch-on")};
+    const RunResult planned = fix(QStringList{QStringLiteral("plan"), QStringLiteral("--json=-")} + named);
+    const QString hash = json(planned.out).value(QStringLiteral("hash")).toString();
+    const RunResult applied =
+        fix(QStringList{QStringLiteral("apply"), QStringLiteral("--yes"), hash} + named);
+    QVERIFY2(applied.all().contains("2. Talk. [running]\n  some output\n2. Talk. [done]\n"),
+             applied.all().constData());
+}
+
 void TestGordianctlFix::advertisesOnlyAFixThatCanBeApplied()
 {
     FixSandbox scene;
@@ -181,6 +201,7 @@ void TestGordianctlFix::advertisesOnlyAFixThatCanBeApplied()
     QVERIFY(!refused.shown().contains("Automated fix available"));
 }
 
+/// A kubelet that restarts every ten seconds can be running when probed.
 void TestGordianctlFix::rechecksIntermittentCause()
 {
     FixSandbox scene;
