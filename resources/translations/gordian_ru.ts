@@ -297,8 +297,8 @@
         <translation>Проверка (должна стабильно проходить в течение %1 с): %2</translation>
     </message>
     <message>
-        <source>Symptoms resolved: %1 of %2 expected.</source>
-        <translation>Устранено симптомов: %1, ожидалось: %2.</translation>
+        <source>Symptoms resolved in the latest diagnosis: %1 of %2 expected.</source>
+        <translation>По последней диагностике устранено симптомов: %1, ожидалось: %2.</translation>
     </message>
     <message>
         <source>The demo has ended. Restart it on the Connect page to try the fix.</source>

@@ -179,7 +179,7 @@ QString comparisonText(const Plan &plan, const Diagnosis &after)
     for (const QString &finding : plan.clears) {
         expected.append({finding, {}});
     }
-    return Texts::tr("Symptoms resolved: %1 of %2 expected.")
+    return Texts::tr("Symptoms resolved in the latest diagnosis: %1 of %2 expected.")
         .arg(checkPredictions(expected, after).cleared.size())
         .arg(expected.size());
 }
