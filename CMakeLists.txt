@@ -12,7 +12,6 @@ include(GordianUnity)
 
 add_subdirectory(app)
 add_subdirectory(plugins)
-add_subdirectory(resources)
 if(GORDIAN_WINDOW)
     add_subdirectory(ui)
 endif()

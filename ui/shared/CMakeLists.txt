@@ -7,7 +7,12 @@ gordian_add_screen(shared
             style/basestyle.cpp style/colors.cpp style/healthstyle.cpp style/icons.cpp style/stylesheet.cpp
             style/syntaxcolors.cpp style/theme.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent
-    PRIVATE_LINK gordian_highlighting gordian_syntax)
+    PRIVATE_LINK gordian_highlighting)
+
+# KSyntaxHighlighting loads the definitions in this resource directory by itself.
+set(syntax ${CMAKE_SOURCE_DIR}/resources/syntax)
+qt_add_resources(gordian_ui_shared gordian_syntax PREFIX /org.kde.syntax-highlighting/syntax-addons BASE ${syntax}
+                 FILES ${syntax}/gordian-log.xml ${syntax}/gordian-table.xml)
 
 set(icons ${CMAKE_SOURCE_DIR}/resources/icons)
 file(GLOB drawings CONFIGURE_DEPENDS ${icons}/*.svg)

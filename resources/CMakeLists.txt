@@ -1,5 +1,0 @@
-file(GLOB lists CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
-foreach(list IN LISTS lists)
-    get_filename_component(directory ${list} DIRECTORY)
-    add_subdirectory(${directory})
-endforeach()
