@@ -65,11 +65,13 @@ bool trace(ShellSetup &setup, const QString &calls, const QString &file)
 QByteArrayList writesIn(const QByteArray &trace)
 {
     QByteArrayList writes;
+    bool isCreated = false;
     bool hasOwnTmpfs = false;
     for (const QByteArray &line : trace.split('\n')) {
-        // Since util-linux 2.39, mount uses fsconfig(2) instead of mount(2).
+        // Since util-linux 2.39, mount uses fsconfig(2) and move_mount(2) instead of mount(2).
+        isCreated = isCreated || line.contains(R"(FSCONFIG_SET_STRING, "source", "gordian")");
         hasOwnTmpfs = hasOwnTmpfs || line.contains(R"(mount("gordian", "/proc/fs", "tmpfs")")
-            || line.contains(R"(FSCONFIG_SET_STRING, "source", "gordian")");
+            || (isCreated && line.contains("move_mount(") && line.contains(R"(AT_FDCWD, "/proc/fs",)"));
         // Shells open any > target with O_CREAT; neither of the first two is a regular file.
         if (line.contains("\"/dev/null\"") || line.contains("\"/proc/self/fd/0\"")
             || (hasOwnTmpfs && line.contains("\"/proc/self/fd/6/"))) {
