@@ -282,7 +282,9 @@ class IptablesBackendsMixed(Incident):
         rules = ["-N KUBE-SERVICES", "-A PREROUTING -j KUBE-SERVICES",
                  *(f"-A KUBE-SERVICES -d 10.96.0.10 -p {each} --dport 53 -j DNAT --to-destination 10.244.0.200:53" for each in ("udp", "tcp"))]
         self.afterward(self.cluster.restart, self.node)
-        self.at_every_boot(self.node, "saved-rules", "Saved firewall rules", "; ".join(f"iptables-legacy -t nat {each}" for each in rules), "true")
+        # The NAT chain that was registered last comes first. Otherwise kube-proxy's would, and the old rules would be harmless.
+        commands = ["iptables-nft -t nat -P PREROUTING ACCEPT", *(f"iptables-legacy -t nat {each}" for each in rules)]
+        self.at_every_boot(self.node, "saved-rules", "Saved firewall rules", "; ".join(commands), "true")
         self.cluster.restart(self.node)
 
 
