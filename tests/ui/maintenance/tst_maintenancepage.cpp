@@ -6,6 +6,7 @@
 #include "casefile/casestore.h"
 #include "core/lists.h"
 #include "demo/recordeddemos.h"
+#include "maintenance/maintenancecard.h"
 #include "maintenance/maintenancepage.h"
 #include "shell/frame/searchindex.h"
 #include "support/sourcetree.h"
@@ -149,19 +150,22 @@ private slots:
         QVERIFY(open(harness, recordedDemoCase(demo), size));
         harness.window->goTo(Page::Maintenance);
         QVERIFY(settle(harness));
-        QTest::qWait(50);
+        const auto &page = *harness.window->findChild<MaintenancePage *>();
+        const auto problems = [&] {
+            return test::clippedTexts(page) + test::overlappingSiblings(page) + test::unnamedControls(page);
+        };
+        // Qt shows new rows, and lays them out, in later events. Hidden rows would pass every check.
+        const auto cards = page.findChildren<MaintenanceCard *>();
+        QVERIFY(!cards.isEmpty());
+        QTRY_VERIFY(std::ranges::all_of(
+            cards, [](MaintenanceCard *card) { return card->body()->itemAt(0)->widget()->isVisible(); }));
+        QTRY_VERIFY2(problems().isEmpty(), qPrintable(problems().join(u'\n')));
         if (const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS"); !directory.isEmpty()) {
             harness.window->grab().save(
                 u"%1/maintenance-%2.png"_s.arg(directory, QLatin1String(QTest::currentDataTag())));
         }
-        const auto &page = *harness.window->findChild<MaintenancePage *>();
         QCOMPARE(harness.window->size(), size);
         QVERIFY(page.widget()->width() <= page.viewport()->width());
-        const auto problems = [&] {
-            return test::clippedTexts(page) + test::overlappingSiblings(page) + test::unnamedControls(page);
-        };
-        // The cards are filled by a worker, and laid out afterward.
-        QTRY_VERIFY2(problems().isEmpty(), qPrintable(problems().join(u'\n')));
     }
 };
 
