@@ -63,6 +63,14 @@ bool isExitMessage(const QByteArray &line)
     return form.match(QString::fromUtf8(line.left(80))).hasMatch();
 }
 
+/// A function or its source position in a Go stack trace.
+bool isStackFrame(const QByteArray &line)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(^\s*(?:created by \S|\S+\(.*\)\s*$|\S+\.(?:go|s):\d+(?: |$)))"));
+    return form.match(QString::fromUtf8(line.left(kMatchedBytes))).hasMatch();
+}
+
 bool isTableHeader(const QByteArray &line)
 {
     static const QRegularExpression form(QStringLiteral(R"(^[A-Z][A-Z]+( +[A-Z][A-Z]*)+\s*$)"));
@@ -152,6 +160,7 @@ void TextSorter::add(const QByteArray &text)
     } else {
         followCommands(lines);
         keepRecordsIntact(lines);
+        keepStackTracesIntact(lines);
         extendBlocks(lines);
         attachNeighbors(lines);
     }
@@ -266,6 +275,30 @@ void TextSorter::keepRecordsIntact(QVector<Line> &lines) const
         for (const int owner = record.owner; end < lines.size() && i + 1 < end; ++i) {
             lines[i + 1].owner = owner;
         }
+    }
+}
+
+/// A panic often comes from a library that several programs share. Only the callers tell which one crashed,
+/// so the trace and its message go with the outermost frame that a probe recognizes.
+void TextSorter::keepStackTracesIntact(QVector<Line> &lines) const
+{
+    for (qsizetype first = 0; first < lines.size(); ++first) {
+        int owner = -1;
+        qsizetype end = first;
+        for (bool hasFrames = false; end < lines.size(); ++end) {
+            const Line &line = lines.at(end);
+            if (isStackFrame(line.bytes)) {
+                hasFrames = true;
+                owner = line.owner >= 0 && !isStructured(line.owner) ? line.owner : owner;
+            } else if (!isBlank(line.bytes) && !line.bytes.startsWith("goroutine ")
+                       && (hasFrames || !isExitMessage(line.bytes.trimmed()))) {
+                break;
+            }
+        }
+        for (qsizetype i = first; i < end && owner >= 0; ++i) {
+            lines[i].owner = owner;
+        }
+        first = std::max(first, end - 1);
     }
 }
 

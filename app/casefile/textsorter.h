@@ -51,6 +51,7 @@ private:
     int ownerOfTable(const QVector<Line> &lines) const;
     void followCommands(QVector<Line> &lines);
     void keepRecordsIntact(QVector<Line> &lines) const;
+    void keepStackTracesIntact(QVector<Line> &lines) const;
     void extendBlocks(QVector<Line> &lines) const;
     void attachNeighbors(QVector<Line> &lines) const;
     void probeBucket(const QVector<Line> &lines, bool isWhole);

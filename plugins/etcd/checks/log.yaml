@@ -22,4 +22,7 @@ probes:
       - '*/pods/logs/kube-system/etcd-*/etcd*.log'
       - '*/kube-system/etcd-*/etcd.log'
     syntax: klog
-    recognize: '^==> \S*[/_]etcd[-_/]\S* <==$|^(\S+ std(out|err) [FP] )?\{"level":"(debug|info|warn|error|fatal|panic|dpanic)","ts":|^(\S+ std(out|err) [FP] )?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6} [DINWEC] \| [\w/]+: |\betcdserver: |\betcdmain: |\bembed: (rejected|ready)|\brafthttp: |\braft: raft\.node'
+    recognize:
+      - '^==> \S*[/_]etcd[-_/]\S* <==$|^(\S+ std(out|err) [FP] )?\{"level":"(debug|info|warn|error|fatal|panic|dpanic)","ts":|^(\S+ std(out|err) [FP] )?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6} [DINWEC] \| [\w/]+: |\betcdserver: |\betcdmain: |\bembed: (rejected|ready)|\brafthttp: |\braft: raft\.node'
+      # Stack frames of the server. kube-apiserver contains the client packages.
+      - '^\s*(?:created by )?\S*(?:go\.etcd\.io|github\.com/coreos)/etcd/(?:server|etcdmain|etcdserver|mvcc)\b[^\s"]*(?:\(|\.go:\d|$| in goroutine)'

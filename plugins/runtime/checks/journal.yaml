@@ -11,4 +11,7 @@ probes:
     seconds: 8
     kilobytes: 512
     keep: tail
-    recognize: '\s(containerd|crio|dockerd|cri-dockerd)\[\d+\]: |systemd\[1\]: (?:Start(?:ed|ing) )?(?:containerd|crio)\b|^time="[^"]+" level=((warning|error|fatal) msg=|info msg="RunPodSandbox )|^\{[^\n]*"SYSLOG_IDENTIFIER":"(containerd|crio|dockerd|cri-dockerd)"'
+    recognize:
+      - '\s(containerd|crio|dockerd|cri-dockerd)\[\d+\]: |systemd\[1\]: (?:Start(?:ed|ing) )?(?:containerd|crio)\b|^time="[^"]+" level=((warning|error|fatal) msg=|info msg="RunPodSandbox )|^\{[^\n]*"SYSLOG_IDENTIFIER":"(containerd|crio|dockerd|cri-dockerd)"'
+      # Stack frames of the daemon. The kubelet contains the client packages.
+      - '^\s*(?:created by )?\S*github\.com/containerd/containerd/(?:v2/)?(?:cmd|vendor|plugins|services|(?:core/)?metadata|snapshots|pkg/cri)\b[^\s"]*(?:\(|\.go:\d|$| in goroutine)'

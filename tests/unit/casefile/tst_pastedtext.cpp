@@ -85,6 +85,23 @@ private slots:
         QVERIFY(outputOf(pasted, "pasted.text").contains("feel"));
     }
 
+    void stackTraceGoesWithItsOutermostFrame()
+    {
+        const auto trace = [](const QByteArray &inner, const QByteArray &outer) -> QByteArray {
+            return "panic: assertion failed\n\ngoroutine 1 "
+                   "[running]:\nbbolt._assert(...)\n\tbbolt/db.go:1359\n"
+                + inner + ".Open({0xc0, 0x1c})\n\t/src/open.go:57 +0x1df\ncreated by " + outer
+                + ".init in goroutine 48\n\t/src/init.go:149 +0x709\n";
+        };
+        const Case pasted = caseFromText(
+            {trace("app", "app") + "It says:\n" + trace("etcd", "containerd") + trace("containerd", "etcd")},
+            {probe("etcd.log", "log", "\\betcd\\.\\w"),
+             probe("runtime.journal", "log", "\\bcontainerd\\.\\w")});
+        QCOMPARE(outputOf(pasted, "runtime.journal"), trace("etcd", "containerd"));
+        QCOMPARE(outputOf(pasted, "etcd.log"), trace("containerd", "etcd"));
+        QCOMPARE(outputOf(pasted, "pasted.text"), trace("app", "app") + "It says:\n");
+    }
+
     void isDatedByNewestLogLine()
     {
         const Case pasted =
