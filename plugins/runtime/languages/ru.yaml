@@ -129,17 +129,16 @@ texts:
       предупреждение и работает без CRI.
   - en: containerd is active but does not serve CRI. The node is NotReady and no pods can start.
     ru: containerd активен, но CRI недоступен. Узел в состоянии NotReady, поды не запускаются.
-  - en: ctr plugins ls shows the CRI plugin in the error state, and containerd logs "failed to load plugin" for it.
-    ru: >-
-      ctr plugins ls показывает плагин CRI в состоянии error, а в логе containerd для него есть "failed to load plugin".
+  - en: ctr plugins ls shows the CRI plugin in the error state, and containerd logs that its configuration is invalid.
+    ru: ctr plugins ls показывает плагин CRI в состоянии error, а в логе containerd сказано, что конфигурация некорректна.
   - en: Find the rejected setting in the containerd log.
     ru: Найдите отклоненный параметр в логе containerd.
   - en: 'Back up config.toml, correct or remove the rejected setting, and restart containerd.'
     ru: 'Сделайте резервную копию config.toml, исправьте или удалите отклоненный параметр и перезапустите containerd.'
   - en: Verify that the CRI plugin status is ok.
     ru: Убедитесь, что плагин CRI в состоянии ok.
-  - en: CRI plugin failed to load because another plugin failed
-    ru: Плагин CRI не загрузился из-за сбоя другого плагина
+  - en: CRI plugin rejected its configuration
+    ru: Плагин CRI отклонил свою конфигурацию
   - en: containerd reads registry settings from certs.d
     ru: containerd читает настройки реестров из certs.d
   - en: Clear config_path and use the mirrors in config.toml

@@ -12,19 +12,18 @@ why: >-
   A setting is invalid or conflicts with another (for example, mirrors with config_path). containerd only logs a warning
   and continues without CRI.
 impact: containerd is active but does not serve CRI. The node is NotReady and no pods can start.
-diagnosis: ctr plugins ls shows the CRI plugin in the error state, and containerd logs "failed to load plugin" for it.
-proof: runtime.cri-plugin is error and seen runtime.log.cri-plugin-failed
+diagnosis: ctr plugins ls shows the CRI plugin in the error state, and containerd logs that its configuration is invalid.
+proof: runtime.cri-plugin is error and seen runtime.log.cri-config-rejected
 excludedBy:
   any:
     - runtime.cri-disabled is true
     - seen runtime.log.legacy-systemd-cgroup
-    # The CRI plugin needs the metadata store. containerd 2 words that failure like one of the configuration.
-    - runtime.needed-plugin[bolt] is error or seen runtime.log.database-invalid
-    - seen runtime.log.cri-lacks-services
+    # The log gives another reason.
+    - seen runtime.log.cri-plugin-failed and not seen runtime.log.cri-config-rejected
 supports:
   - moderate: seen kubelet.log.cri-unimplemented and seen runtime.log.registry-host-files
   - moderate: runtime.cri-plugin is error
-  - strong: seen runtime.log.cri-plugin-failed
+  - strong: seen runtime.log.cri-config-rejected
   - hint: seen kubelet.log.cri-unimplemented
 contradicts:
   - strong: runtime.cri-plugin is ok
@@ -41,11 +40,13 @@ steps:
 sources: [https://github.com/containerd/containerd/blob/main/docs/cri/config.md]
 
 signatures:
-  runtime.log.cri-lacks-services:
+  runtime.log.cri-config-rejected:
     component: runtime
-    title: CRI plugin failed to load because another plugin failed
+    title: CRI plugin rejected its configuration
     in: [runtime.journal]
-    pattern: 'failed to load plugin[^\n]*cri[^\n]*failed to get (?:services|instance of)'
+    pattern:
+      - 'invalid (?:cri image|cri|plugin) config'
+      - '(?:failed to load|load required) plugin[^\n]*\.cri\b[^\n]*(?:\btoml: |failed to find snapshotter)'
 
   runtime.log.registry-host-files:
     component: runtime
