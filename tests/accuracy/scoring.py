@@ -40,7 +40,9 @@ class Truth:
 
     def has_symptom(self, cause):
         patterns = [SYMPTOMS[name] for name in self.symptoms if name in SYMPTOMS]
-        return cause.id in self.symptoms or any(re.search(each, f"{cause.id} {cause.text}", re.I) for each in patterns)
+        # A known cause may mention a symptom and then blame something for it. Its title is what it claims.
+        claim = cause.text if cause.id.startswith(("derived.", "changed.")) else cause.text.partition("\n")[0]
+        return cause.id in self.symptoms or any(re.search(each, f"{cause.id} {claim}", re.I) for each in patterns)
 
 
 @dataclasses.dataclass

@@ -36,7 +36,7 @@ class Scoring(unittest.TestCase):
         self.assertEqual([score(given, truths).outcome for _, given in rows], [outcome for outcome, _ in rows])
 
     def test_each_outcome(self):
-        self.expect([LIMIT], ("root cause", report(cause("TasksMax is 6"))), ("symptom only", report(cause("w1 is NotReady"))),
+        self.expect([LIMIT], ("root cause", report(cause("TasksMax is 6"))), ("symptom only", report(cause("", title="Node is NotReady"))),
                     ("useful command", report(commands=["systemctl cat kubelet"])), ("unknown", report(commands=["df"])),
                     ("false all-clear", report(situation="healthy")), ("wrong", report(cause("Swap is on"))))
 
@@ -59,6 +59,10 @@ class Scoring(unittest.TestCase):
     def test_a_true_but_general_cause_is_a_symptom(self):
         truth = Truth("file config.toml snapshotter", names="zfs", symptoms=["config-rejected"])
         self.expect([truth], ("symptom only", report(cause("", id="config-rejected"))), ("wrong", report(cause("config-rejected"))))
+
+    def test_a_known_cause_is_not_excused_by_the_symptom_that_it_mentions(self):
+        self.expect([LIMIT], ("wrong", report(cause("w1 is NotReady because swap is on", title="Swap is on"))),
+                    ("symptom only", report(cause("w1 is NotReady", id="derived.state"))))
 
     def test_healthy_inputs(self):
         self.expect([], ("healthy", report(situation="healthy")), ("false alarm", report()), ("wrong", report(cause("Swap is on"))))
