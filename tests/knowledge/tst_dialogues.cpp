@@ -192,6 +192,15 @@ private slots:
                  QStringList{QLatin1String(QTest::currentDataTag())});
     }
 
+    void aGuessFromAnExcerptIsCheckedBeforeAnythingIsChanged()
+    {
+        const Headline headline =
+            narrated(caseOf(u"panic: assertion failed: Page expected to be: 21, but self identifies as 0"_s))
+                .headline;
+        QCOMPARE(headline.causeId, u"etcd-db-corrupt"_s);
+        QVERIFY2(headline.next.command.startsWith(u"crictl logs"), qPrintable(headline.next.command));
+    }
+
     void aFailedRequestBlamesOnlyWhatIsInItsWay_data()
     {
         QTest::addColumn<QString>("text");

@@ -190,8 +190,12 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     }
     const auto &questions = m_words.input().knowledge.questions();
     const auto confirmsCause = [&](const Question &each) { return each.confirms.contains(cause.id); };
+    // An excerpt may not even say which program wrote it. That is too little to start with a change.
+    const bool isRiskyGuess = cause.confidence != Confidence::Confirmed
+        && m_words.isPasted(cause.nodes.first()) && !cause.steps.value(0).risk.isEmpty();
     if (cause.steps.isEmpty()
-        || (!m_narrative.questions.isEmpty() && std::ranges::any_of(questions, confirmsCause))) {
+        || (!m_narrative.questions.isEmpty()
+            && (isRiskyGuess || std::ranges::any_of(questions, confirmsCause)))) {
         return ask();
     }
     // A change has a risk or is made by hand. Earlier steps only read or make a backup, and its command is

@@ -88,8 +88,8 @@ private slots:
     void stackTraceGoesWithItsOutermostFrame()
     {
         const auto trace = [](const QByteArray &inner, const QByteArray &outer) -> QByteArray {
-            return "panic: assertion failed\n\ngoroutine 1 "
-                   "[running]:\nbbolt._assert(...)\n\tbbolt/db.go:1359\n"
+            return "panic: assertion failed\n\ngoroutine 1 [running]:\n"
+                   "bbolt._assert(...)\n\tbbolt/db.go:1359\n"
                 + inner + ".Open({0xc0, 0x1c})\n\t/src/open.go:57 +0x1df\ncreated by " + outer
                 + ".init in goroutine 48\n\t/src/init.go:149 +0x709\n";
         };
