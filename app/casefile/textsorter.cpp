@@ -282,16 +282,22 @@ void TextSorter::keepRecordsIntact(QVector<Line> &lines) const
 /// so the trace and its message go with the outermost frame that a probe recognizes.
 void TextSorter::keepStackTracesIntact(QVector<Line> &lines) const
 {
+    constexpr qsizetype kMaxGap = 3; // lines: a blank one on each side of "..." or of a remark
     for (qsizetype first = 0; first < lines.size(); ++first) {
         int owner = -1;
         qsizetype end = first;
-        for (bool hasFrames = false; end < lines.size(); ++end) {
-            const Line &line = lines.at(end);
+        bool hasFrames = false;
+        for (qsizetype i = first; i < lines.size() && i <= end + kMaxGap; ++i) {
+            const Line &line = lines.at(i);
             if (isStackFrame(line.bytes)) {
                 hasFrames = true;
                 owner = line.owner >= 0 && !isStructured(line.owner) ? line.owner : owner;
-            } else if (!isBlank(line.bytes) && !line.bytes.startsWith("goroutine ")
-                       && (hasFrames || !isExitMessage(line.bytes.trimmed()))) {
+                end = i + 1;
+            } else if (line.bytes.startsWith("goroutine ")
+                       || (!hasFrames && isExitMessage(line.bytes.trimmed()))) {
+                end = i + 1;
+            } else if (i == first || line.owner >= 0 || isProgramOutput(line.bytes)
+                       || isExitMessage(line.bytes.trimmed())) {
                 break;
             }
         }

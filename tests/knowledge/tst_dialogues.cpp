@@ -174,22 +174,26 @@ private slots:
     void aDamagedDatabaseIsThatOfTheProgramThatCrashed_data()
     {
         QTest::addColumn<QString>("caller");
-        QTest::newRow("containerd-database-damaged")
-            << "github.com/containerd/containerd/services/server.LoadPlugins.func2(0xc0003a41d8)";
-        QTest::newRow("etcd-db-corrupt") << "go.etcd.io/etcd/server/v3/mvcc/backend.New(...)";
+        QTest::addColumn<QString>("cause");
+        const QString containerd = u"github.com/containerd/containerd/services/server.New(0xc0003a41d8)"_s;
+        QTest::newRow("containerd") << containerd << "containerd-database-damaged";
+        QTest::newRow("shortened") << u"[... 12 more ...]\n"_s + containerd << "containerd-database-damaged";
+        QTest::newRow("remark") << u"\nand further down:\n\n"_s + containerd << "containerd-database-damaged";
+        QTest::newRow("etcd") << "go.etcd.io/etcd/server/v3/mvcc/backend.New(...)"
+                              << "etcd-db-corrupt";
     }
 
     void aDamagedDatabaseIsThatOfTheProgramThatCrashed()
     {
         QFETCH(const QString, caller);
+        QFETCH(const QString, cause);
         const Case pasted = caseOf(
             u"panic: assertion failed: Page expected to be: 21, but self identifies as 0\n\n"
             "goroutine 1 [running]:\ngo.etcd.io/bbolt.(*DB).freepages(0xc000380488)\n"
             "\tgo.etcd.io/bbolt/db.go:1205 +0x21b\ngo.etcd.io/bbolt.(*DB).loadFreelist(0xc000380488?)\n"
             "\tgo.etcd.io/bbolt/db.go:413 +0x3b\n"_s
             + caller);
-        QCOMPARE(mapped(diagnosed(pasted).causes, &CauseVerdict::id),
-                 QStringList{QLatin1String(QTest::currentDataTag())});
+        QCOMPARE(mapped(diagnosed(pasted).causes, &CauseVerdict::id), QStringList{cause});
     }
 
     void aGuessFromAnExcerptIsCheckedBeforeAnythingIsChanged()
