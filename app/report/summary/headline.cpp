@@ -190,18 +190,18 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     }
     const auto &questions = m_words.input().knowledge.questions();
     const auto confirmsCause = [&](const Question &each) { return each.confirms.contains(cause.id); };
+    // A change has a risk or is made by hand. Earlier steps only read or make a backup, and its command is
+    // not offered without them.
+    const auto change = std::ranges::find_if(
+        cause.steps, [](const ReportedStep &step) { return !step.risk.isEmpty() || step.command.isEmpty(); });
     // An excerpt may not even say which program wrote it. That is too little to start with a change.
     const bool isRiskyGuess = cause.confidence != Confidence::Confirmed
-        && m_words.isPasted(cause.nodes.first()) && !cause.steps.value(0).risk.isEmpty();
+        && m_words.isPasted(cause.nodes.first()) && change == cause.steps.cbegin();
     if (cause.steps.isEmpty()
         || (!m_narrative.questions.isEmpty()
             && (isRiskyGuess || std::ranges::any_of(questions, confirmsCause)))) {
         return ask();
     }
-    // A change has a risk or is made by hand. Earlier steps only read or make a backup, and its command is
-    // not offered without them.
-    const auto change = std::ranges::find_if(
-        cause.steps, [](const ReportedStep &step) { return !step.risk.isEmpty() || step.command.isEmpty(); });
     const bool startsReadOnly = change != cause.steps.cend() && change != cause.steps.cbegin();
     if (cause.confidence == Confidence::Confirmed && startsReadOnly) {
         return {NextStep::Kind::Steps, cause.fixes.value(0, change->text), {}};
