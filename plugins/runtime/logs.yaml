@@ -38,13 +38,15 @@ signatures:
     component: runtime
     title: containerd failed to load the CRI plugin
     in: [runtime.journal]
+    pattern: '(?:[Ff]ailed to load|load required) plugin[^\n]*io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:images|runtime)).*'
+
+  runtime.log.cri-config-rejected:
+    component: runtime
+    title: CRI plugin rejected its configuration
+    in: [runtime.journal]
     pattern:
-      - 'level=(?:warning|error) msg="failed to load plugin.*(?:io\.containerd\.grpc\.v1\.cri|io\.containerd\.cri\.v1\.(?:images|runtime)).*'
-      - 'level=warning msg="failed to load plugin".*error="invalid (?:cri image|plugin|cri) config'
-      - 'invalid (?:cri image|cri|plugin) config: [^\n]*cannot be set'
-      - '(?:WARN|ERRO)\[[^\]]*\] failed to load plugin[^\n]*(?:io\.containerd\.grpc\.v1\.cri|invalid (?:cri image|cri|plugin) config)'
-      - 'load required plugin io\.containerd\.(?:grpc\.v1\.cri|cri\.v1\.(?:images|runtime)): '
-      - '[Ff]ailed to load plugin: invalid (?:cri image|cri|plugin) config'
+      - 'invalid (?:cri image|cri|plugin) config'
+      - '(?:failed to load|load required) plugin[^\n]*\.cri\b[^\n]*failed to find snapshotter'
       - '`(?:mirrors|configs\.tls|configs\.auth)` cannot be set when `config_path` is provided'
       - 'no corresponding runtime configured in `(?:containerd\.)?runtimes` for `'
       - '`mirrors` is no longer supported since containerd'

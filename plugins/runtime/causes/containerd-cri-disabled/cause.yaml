@@ -26,7 +26,7 @@ contradicts:
   - moderate: seen runtime.log.crio-without-v1alpha2
   - strong: runtime.cri-plugin is ok
   - strong: seen runtime.log.other-endpoint
-  - strong: seen runtime.log.cri-plugin-failed
+  - strong: seen runtime.log.cri-plugin-failed or seen runtime.log.cri-config-rejected
 prior: 0.3
 decidedBy: [runtime.config-file, runtime.plugins]
 steps:

@@ -40,14 +40,6 @@ steps:
 sources: [https://github.com/containerd/containerd/blob/main/docs/cri/config.md]
 
 signatures:
-  runtime.log.cri-config-rejected:
-    component: runtime
-    title: CRI plugin rejected its configuration
-    in: [runtime.journal]
-    pattern:
-      - 'invalid (?:cri image|cri|plugin) config'
-      - '(?:failed to load|load required) plugin[^\n]*\.cri\b[^\n]*(?:\btoml: |failed to find snapshotter)'
-
   runtime.log.registry-host-files:
     component: runtime
     health: healthy

@@ -26,7 +26,7 @@ supports:
   - strong:
       all:
         - runtime.file-legacy-systemd-cgroup is true
-        - seen kubelet.log.cri-unimplemented or seen runtime.log.cri-plugin-failed
+        - seen kubelet.log.cri-unimplemented or seen runtime.log.cri-plugin-failed or seen runtime.log.cri-config-rejected
   - moderate: runtime.file-legacy-systemd-cgroup is true
 contradicts:
   - strong: runtime.cri-plugin is ok

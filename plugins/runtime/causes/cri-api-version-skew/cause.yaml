@@ -50,7 +50,7 @@ contradicts:
   - moderate: seen runtime.log.neither-cri
   - strong: runtime.file-cri-disabled is true
   - strong: runtime.cri-disabled is true
-  - strong: seen runtime.log.cri-plugin-failed
+  - strong: seen runtime.log.cri-plugin-failed or seen runtime.log.cri-config-rejected
 prior: 0.2
 decidedBy: [runtime.version, kubelet.version, runtime.plugins]
 steps:
