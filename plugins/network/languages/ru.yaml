@@ -2599,7 +2599,7 @@ texts:
     ru: 'API-сервер отвечает по адресу control plane'
   - en: 'The interface for the virtual IP does not exist'
     ru: 'Интерфейса для виртуального IP не существует'
-  - en: 'The virtual IP {network.vip-address} is configured on {subject}, but {node} has no such interface'
+  - en: 'The virtual IP {network.vip-address} is configured on {subject}, but that interface does not exist on {node}'
     ru: 'Виртуальный IP {network.vip-address} настроен на {subject}, но на {node} нет такого интерфейса'
   - en: 'keepalived and kube-vip add the address to the interface that their configuration names. An upgrade or a new NIC can rename it.'
     ru: 'keepalived и kube-vip добавляют адрес на интерфейс, указанный в их конфигурации. После обновления или замены сетевой карты его имя может измениться.'

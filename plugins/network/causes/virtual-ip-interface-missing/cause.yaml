@@ -1,7 +1,7 @@
 cause: virtual-ip-interface-missing
 component: network
 title: The interface for the virtual IP does not exist
-sentence: The virtual IP {network.vip-address} is configured on {subject}, but {node} has no such interface
+sentence: The virtual IP {network.vip-address} is configured on {subject}, but that interface does not exist on {node}
 object:
   - if: network.vip-interface is missing and not network.vip-pod matches ^kube-vip
     setting: interface
