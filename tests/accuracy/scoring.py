@@ -35,13 +35,12 @@ class Truth:
     def is_named_by(self, cause):
         if self.nodes and not cause.nodes & set(self.nodes):
             return False
-        # The ID of a derived cause only gives its kind: "some setting differs".
-        return (cause.id in self.causes and not cause.id.startswith("derived.")) or bool(self.names and re.search(self.names, cause.text))
+        return (cause.id in self.causes and not cause.is_generated) or bool(self.names and re.search(self.names, cause.text))
 
     def has_symptom(self, cause):
         patterns = [SYMPTOMS[name] for name in self.symptoms if name in SYMPTOMS]
         # A known cause may mention a symptom and then blame something for it. Its title is what it claims.
-        claim = cause.text if cause.id.startswith(("derived.", "changed.")) else cause.text.partition("\n")[0]
+        claim = cause.text if cause.is_generated else cause.text.partition("\n")[0]
         return cause.id in self.symptoms or any(re.search(each, f"{cause.id} {claim}", re.I) for each in patterns)
 
 
@@ -53,6 +52,11 @@ class Statement:
     text: str
     nodes: set
     grade: str = ""       # "root cause", "symptom only" or "wrong"
+
+    @property
+    def is_generated(self):
+        """Its ID and title give only a kind, such as "some setting differs"; the claim is in the text."""
+        return self.id.startswith(("derived.", "changed."))
 
 
 @dataclasses.dataclass
