@@ -209,6 +209,24 @@ private slots:
         QVERIFY(!quorumRefusal(fix, diagnosis));
     }
 
+    /// Failing TLS handshakes keep such a node busy, and the probe that reads every file can time out.
+    void servedCertificatesAreEnoughToOfferTheRenewal()
+    {
+        auto expired = test::readCaseFixture(test::causeDirectory(QStringLiteral("etcd-cert-expired"))
+                                             + QStringLiteral("/sick.case"));
+        QVERIFY(expired.has_value());
+        const auto files =
+            std::ranges::find(expired->artifacts, QStringLiteral("certificates.files"), &Artifact::probe);
+        QVERIFY(files != expired->artifacts.end());
+        files->state = ArtifactState::TimedOut;
+        files->output.clear();
+        files->sections.clear();
+        const Diagnosis diagnosis =
+            DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*expired);
+        QCOMPARE(diagnosis.causes.value(0).id, u"etcd-cert-expired");
+        QCOMPARE(diagnosis.causes.value(0).recovery, u"certificates");
+    }
+
     void restartsOneMemberAtATime()
     {
         const Plan result = plan(

@@ -77,8 +77,9 @@ steps:
     risk: The API is unavailable for a few seconds
   - text: Instead of these steps, you can use the guided recovery certificates.
 recovery:
-  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does.
-  - {if: 'not certificate.validity[{path.etcd-pki}/ca.pem] exists', use: certificates}
+  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does. The flag tells if the files were not read.
+  - if: etcd.flag-cert-file contains /etcd/server.crt or not certificate.validity[{path.etcd-pki}/ca.pem] exists
+    use: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:
