@@ -81,7 +81,7 @@ def manual_attempt(lab, writer):
     writer.await_writes()
     assert set(writer.acknowledged) <= writer.held_by("cp2"), "the setup itself lost keys"
     add_voter(writer, "cp2", lab.node["cp1"]["host"])
-    lab.inside("cp1", START_ETCD)
+    lab.inside("cp1", f"{START_ETCD} && timeout 90 sh -c 'until pidof etcd; do sleep 1; done'")
     await_quorum_loss(writer)
 
     def check():
