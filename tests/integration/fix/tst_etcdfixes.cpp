@@ -20,6 +20,8 @@ namespace {
 
 constexpr auto kPrelude = R"sh(export ETCDCTL_API=3
 ctl() { at=$1; shift; etcdctl --endpoints "https://127.0.0.$at:2379" --cacert crt --cert crt --key key "$@"; }
+# In bytes, as the quota counts it. The file is larger: etcd 3.5 allocates ahead.
+size() { ctl "$1" endpoint status -w fields | sed -n 's/^"DBSize" : //p'; }
 fill() { head -c 300000 /dev/zero | tr '\0' x | ctl 1 put "$1"; }
 )sh";
 
@@ -155,8 +157,9 @@ QString TestEtcdFixes::failureOf(const Fix &fix)
 void TestEtcdFixes::freesSpaceOnEveryMember()
 {
     QVERIFY(run("while fill /same; do :; done; ctl 1 alarm list | grep NOSPACE"));
+    QVERIFY(run("for m in 1 2 3; do [ $(size $m) -gt 1000000 ] || exit; done"));
     QCOMPARE(failureOf(noSpaceFix()), QString());
-    QVERIFY(run("[ -z \"$(find data? -name db -size +2048k)\" ]"));
+    QVERIFY(run("for m in 1 2 3; do [ $(size $m) -lt 1000000 ] || exit; done"));
     // The newest revision is now already compacted.
     QCOMPARE(failureOf(noSpaceFix()), QString());
     QVERIFY(
