@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 3.25)
-project(Gordian VERSION 0.29.0 LANGUAGES CXX
+project(Gordian VERSION 1.0.0 LANGUAGES CXX
         DESCRIPTION "Finds the one cause behind a Kubernetes cluster that does not come up")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/installer/cmake)

@@ -20,6 +20,7 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="1.0.0" date="2027-01-05"/>
     <release version="0.29.0" date="2027-01-04"/>
     <release version="0.28.0" date="2027-01-04"/>
     <release version="0.27.0" date="2027-01-03"/>
