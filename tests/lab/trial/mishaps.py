@@ -8,7 +8,8 @@ from .node import wait_for
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 STOP_ETCD = f"mv {MANIFEST} /root/etcd.yaml && while pgrep -x etcd; do sleep 0.5; done"
-START_ETCD = f"mv /root/etcd.yaml {MANIFEST}"
+# An API server without etcd hangs, and the kubelet starts no static pod until its requests about the mirror pod time out, 34 s each.
+START_ETCD = f"mv /root/etcd.yaml {MANIFEST} && {{ pkill -KILL -x kube-apiserver || true; }}"
 DELETE_DATA = "pkill -STOP -x etcd && rm -r /var/lib/etcd/member && pkill -KILL -x etcd"
 
 
@@ -81,7 +82,9 @@ def manual_attempt(lab, writer):
     writer.await_writes()
     assert set(writer.acknowledged) <= writer.held_by("cp2"), "the setup itself lost keys"
     add_voter(writer, "cp2", lab.node["cp1"]["host"])
-    lab.inside("cp1", f"{START_ETCD} && timeout 90 sh -c 'until pidof etcd; do sleep 1; done'")
+    lab.inside("cp1", f"touch /root/stopped && {START_ETCD}")
+    # A member that learns of its removal exits at once, so only its log shows that it ran.
+    wait_for(lambda: lab.inside("cp1", "find /var/log/pods -path '*/etcd/*.log' -newer /root/stopped", check=False), 90, "etcd to start on cp1")
     await_quorum_loss(writer)
 
     def check():
