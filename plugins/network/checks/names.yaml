@@ -39,6 +39,12 @@ checks:
     outcomes:
       - if: network.nameserver-count is 0 and not network.name-order matches \bresolve\b
         failed: '/etc/resolv.conf lists no DNS server: image pulls fail, and CoreDNS has no upstream'
+      # Silence is normal in an isolated network. Another node shows that this cluster uses DNS.
+      - if:
+          all:
+            - network.nameserver same as network.silent-resolver[*] and not network.answering-resolver exists
+            - network.answering-resolver exists on another node or seen network.log.resolver-silent within 10 minutes on another node
+        degraded: 'No DNS server in /etc/resolv.conf answers: the next image pull is likely to fail'
       - if: network.nameserver-count above 3
         degraded: '/etc/resolv.conf lists {network.nameserver-count} DNS servers: the kubelet passes only three to pods'
       - {if: network.nameserver-count at least 1, healthy: 'DNS servers configured: {network.nameserver-count}'}

@@ -1570,6 +1570,8 @@ texts:
     ru: DNS-серверы узла
   - en: '/etc/resolv.conf lists no DNS server: image pulls fail, and CoreDNS has no upstream'
     ru: 'В /etc/resolv.conf нет DNS-серверов: образы не скачиваются, у CoreDNS нет upstream'
+  - en: 'No DNS server in /etc/resolv.conf answers: the next image pull is likely to fail'
+    ru: 'Ни один DNS-сервер из /etc/resolv.conf не отвечает: следующий образ, скорее всего, не скачается'
   - en: '/etc/resolv.conf lists {network.nameserver-count} DNS servers: the kubelet passes only three to pods'
     ru: 'DNS-серверов в /etc/resolv.conf: {network.nameserver-count}; kubelet передаёт подам только три'
   - en: 'DNS servers configured: {network.nameserver-count}'

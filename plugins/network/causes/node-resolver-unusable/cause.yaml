@@ -26,7 +26,8 @@ proof:
             - given network.nameserver same as network.silent-resolver[*]
             - given not network.answering-resolver exists
             - given not connectivity.drop exists
-    - seen network.log.resolver-silent within 10 minutes
+    # A node logs nothing until it pulls an image.
+    - seen network.log.resolver-silent within 10 minutes on any node
 excludedBy: network.answering-resolver exists
 supports:
   - moderate: seen network.log.resolver-silent within 10 minutes and network.nameserver-count exists
