@@ -31,6 +31,8 @@ while read -r address names; do
 done 2>/dev/null <"$ROOT/etc/hosts"
 lookup localhost
 read -r name <"$ROOT/proc/sys/kernel/hostname"
+# A silent DNS server would use up the time limit: 10 s even for a name in /etc/hosts, since getent asks for IPv6 first.
+export RES_OPTIONS="timeout:$PACE attempts:2"
 lookup "$name"
 a=${a%% *}
 a=${a%\%*}
@@ -40,6 +42,9 @@ if [ -n "$a" ] && have ip; then
 fi
 case "$s" in
 *[a-zA-Z]*)
+  # No answer is a failure here, and not only a warning, so a slow server gets longer.
+  number PACE
+  RES_OPTIONS="timeout:$((2 * PACE)) attempts:2"
   lookup "$s"
   echo "server-name $s"
   ;;
