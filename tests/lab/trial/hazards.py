@@ -102,6 +102,7 @@ def unmounted_disk(lab, writer):
     writer.await_writes()
     lab.inside("cp1", """set -e
         systemctl stop kubelet; pkill -KILL -x etcd; pkill -KILL -x kube-apiserver
+        while pgrep -x etcd; do sleep 0.5; done
         mv /var/lib/etcd /srv/etcd-disk; mkdir /var/lib/etcd
         echo '/srv/etcd-disk /var/lib/etcd none bind,nofail 0 0' >> /etc/fstab""")
 
