@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 project(Gordian VERSION 1.0.0 LANGUAGES CXX
         DESCRIPTION "Finds the one cause behind a Kubernetes cluster that does not come up")
 

@@ -210,6 +210,8 @@ Result<void> makeKubeadmCertificates(const QString &root, const QString &host, c
 {
     const QByteArray name = host.toLatin1();
     const QByteArray ip = address.toLatin1();
+    const QVector<Order> proxyLeaves{
+        {"etc/kubernetes/pki/front-proxy-client", "front-proxy-client", {}, {}, "clientAuth"}};
     const bool written =
         makeCaAndLeaves(root, {"etc/kubernetes/pki/ca", "kubernetes", {}, "DNS:kubernetes", ""},
                         clusterLeaves(name, ip))
@@ -217,7 +219,7 @@ Result<void> makeKubeadmCertificates(const QString &root, const QString &host, c
                            etcdLeaves(name, ip))
         && makeCaAndLeaves(
             root, {"etc/kubernetes/pki/front-proxy-ca", "front-proxy-ca", {}, "DNS:front-proxy-ca", ""},
-            {{"etc/kubernetes/pki/front-proxy-client", "front-proxy-client", {}, {}, "clientAuth"}})
+            proxyLeaves)
         && makeKubeletFiles(root, name) && makeServiceAccountKeys(root);
     if (!written) {
         return failure(ErrorCode::FileNotWritable, root);

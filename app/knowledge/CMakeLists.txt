@@ -5,7 +5,7 @@ gordian_add_module(knowledge
             packdirectory.cpp lint/packlint.cpp packedknowledge.cpp packloader.cpp probeofcommand.cpp packerrorpatterns.cpp packcomponents.cpp packfixes.cpp packrules.cpp packshared.cpp catalogs.cpp pattern.cpp lint/fixlint.cpp
             objectfixes.cpp packobjects.cpp packoverview.cpp packprovenance.cpp packrecoveries.cpp packstate.cpp lint/rootshell.cpp runbookindex.cpp syntaxes.cpp
     LINK gordian_core gordian_guard gordian_sdk
-    PRIVATE_LINK gordian_kube nlohmann_json::nlohmann_json PkgConfig::RE2 SQLite::SQLite3 yaml-cpp)
+    PRIVATE_LINK gordian_kube nlohmann_json::nlohmann_json PkgConfig::RE2 SQLite3::SQLite3 yaml-cpp)
 
 add_executable(gordian-packlint lint/packlint_main.cpp)
 gordian_use_headers(gordian-packlint core)

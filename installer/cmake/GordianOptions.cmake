@@ -10,7 +10,7 @@ option(GORDIAN_LIBFUZZER "Build the fuzz targets for clang's libFuzzer instead o
 set(GORDIAN_PREFIX_CACHE "$ENV{HOME}/.cache/gordian" CACHE PATH "Cache directory for packages built from source")
 
 # Warnings are errors with the reference compilers; a newer compiler's new warning must not break a user's build.
-if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^(12|16)[.]")
    OR (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15))
     set(reference_compiler ON)
 else()
@@ -22,9 +22,11 @@ option(GORDIAN_WERROR "Treat warnings as errors" ${reference_compiler})
 # namespaces must then be unique within a module. clang-tidy needs separate translation units.
 option(GORDIAN_UNITY "Use a unity build for each module" ON)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# No source uses C++ modules; the scan would preprocess each one a second time.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
@@ -53,6 +55,10 @@ add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # GCC treats the sources in a unity build as headers.
     add_compile_options(-Wno-subobject-linkage)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # dtl 1.20 has an ill-formed member, Diff::enableTrivial(), which Gordian never instantiates.
+    add_compile_options(-Wno-template-body)
 endif()
 # RE2 adds one flag and Qt may add the other; precompiled headers require identical flags.
 if(WIN32)

@@ -17,7 +17,10 @@ using Style = TableSpan::Style;
 
 TableCell textCell(const QString &text, Style style = Style::Plain)
 {
-    return text.isEmpty() ? TableCell() : TableCell{TableSpan{text, style}};
+    if (text.isEmpty()) {
+        return {};
+    }
+    return {TableSpan{text, style}};
 }
 
 constexpr double kHighLoad = 1.5; // tasks per CPU
@@ -26,9 +29,11 @@ constexpr double kNearlyFull = 0.85; // where the kubelet starts to delete image
 /// Amber from `high` on, as a hint: the checks decide the health of the node.
 TableCell meterCell(std::optional<double> share, double high)
 {
-    return share ? TableCell{TableSpan{QStringLiteral("%1%").arg(*share * 100, 0, 'f', 0), Style::Meter,
-                                       *share < high ? Health::Healthy : Health::Degraded, *share}}
-                 : TableCell();
+    if (!share) {
+        return {};
+    }
+    return {TableSpan{QStringLiteral("%1%").arg(*share * 100, 0, 'f', 0), Style::Meter,
+                      *share < high ? Health::Healthy : Health::Degraded, *share}};
 }
 
 /// Removes the columns without any value, and marks the values that the others lack.

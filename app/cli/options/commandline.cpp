@@ -287,7 +287,10 @@ Result<Arguments> CommandLine::parse(CLI::App *command, const QStringList &given
 
 QVector<TextLine> helpSection(const QString &title, const QVector<TextLine> &lines)
 {
-    return lines.isEmpty() ? lines : QVector<TextLine>{{}, {Tone::Heading, 0, title}} + lines;
+    if (lines.isEmpty()) {
+        return {};
+    }
+    return QVector<TextLine>{{}, {Tone::Heading, 0, title}} + lines;
 }
 
 TextLine helpRow(const QString &name, const std::string &summary, int width)

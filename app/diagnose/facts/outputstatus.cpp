@@ -131,8 +131,10 @@ bool isInferredAbsence(const Fact &fact, const Artifact &artifact)
 
 QVector<Section> sectionsOrWhole(const Artifact &artifact)
 {
-    return artifact.sections.isEmpty() ? QVector<Section>{{QString(), 0, artifact.output.size()}}
-                                       : artifact.sections;
+    if (artifact.sections.isEmpty()) {
+        return {{QString(), 0, artifact.output.size()}};
+    }
+    return artifact.sections;
 }
 
 } // namespace gordian

@@ -113,8 +113,8 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
         return found;
     }
     for (const ObjectRule &object : cause.objects) {
-        const Distribution &there =
-            distributionFor(object.fault.object.name + object.fault.object.in, cause, knowledge);
+        const QString paths = object.fault.object.name + object.fault.object.in;
+        const Distribution &there = distributionFor(paths, cause, knowledge);
         const Fault fault =
             filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
         Fault example = fault;
