@@ -54,7 +54,7 @@ class VolumeHeldByDeadNode(Incident):
         self.application = self.pick_application()
         self.answers["fenced"] = "w1"
         return self.cause("api node w1 out-of-service", [], rf"(?is)\A(?=.*{self.application})(?=.*\bw1\b)(?=.*(Terminating|held|holds|attached))", "",
-                          "not-ready pending kubelet-api machine-powered-off volume terminating pod-traffic")
+                          "not-ready pending kubelet-api machine-powered-off node-down volume terminating pod-traffic")
 
     def prepare(self):
         """Without a CSI driver there is no attachment, but the pod that cannot end holds the volume all the same."""
