@@ -42,6 +42,7 @@ struct Probe {
         composed; ///< regular expression for the lines that the probe words itself: no program printed them
     QString replaces; ///< a program; on a node that lacks it but answers this probe, `commands` apply
     QVector<CommandOverride> commands;
+    QStringList subjects; ///< the only subjects that its facts can have; empty: any
     Provenance writer = Provenance::Undeclared;
     bool isClusterWide = false; ///< every node would print the same, so only one runs it
 

@@ -249,7 +249,7 @@ void PackLoader::readProbe(const Cursor &at)
     if (!at.object({"id",     "component", "wave",      "title",    "ask",       "suggest",
                     "run",    "seconds",   "kilobytes", "keep",     "privilege", "anyOf",
                     "syntax", "paths",     "recognize", "when",     "writer",    "clusterWide",
-                    "quoted", "composed",  "replaces",  "commands", "lane"})) {
+                    "quoted", "composed",  "replaces",  "commands", "lane",      "subjects"})) {
         return;
     }
     Probe result;
@@ -284,6 +284,7 @@ void PackLoader::readProbe(const Cursor &at)
     result.composed = pattern(at, "composed");
     result.replaces = at.text("replaces");
     result.commands = readOverrides(at);
+    result.subjects = at.texts("subjects");
     result.recognize = pattern(at, "recognize");
     if (const QString mistake = validationError(at, result.recognize); !mistake.isEmpty()) {
         at.child("recognize").error(mistake);

@@ -50,7 +50,7 @@ inline constexpr auto kFields<Probe> = recordfields::all(
     &Probe::id, &Probe::component, &Probe::wave, &Probe::run, &Probe::seconds, &Probe::lane, &Probe::bytes,
     &Probe::keep, &Probe::privilege, &Probe::anyOf, &Probe::syntax, &Probe::title, &Probe::ask,
     &Probe::suggest, &Probe::paths, &Probe::recognize, &Probe::quoted, &Probe::composed, &Probe::replaces,
-    &Probe::commands, &Probe::writer, &Probe::isClusterWide);
+    &Probe::commands, &Probe::subjects, &Probe::writer, &Probe::isClusterWide);
 
 template <>
 inline constexpr auto kFields<ProvenanceRule> = recordfields::all(&ProvenanceRule::in, &ProvenanceRule::line,

@@ -94,6 +94,7 @@ private slots:
     void warningsDoNotClaimThatNothingFails();
     void anOmissionIsNotAFileWithWrongPermissions();
     void whatWasReadStillCounts();
+    void aSilentPortSaysNothingAboutFiles();
     void aBoundedLogIsComplete();
     void omissionsAreSaved();
 
@@ -307,6 +308,15 @@ void TestIncomplete::whatWasReadStillCounts()
         QCOMPARE(diagnosis.causes.value(0).confidence, expected.confidence);
         QCOMPARE(headlineOf(sick, diagnosis).caveat, u"Some checks were not completed"_s);
     }
+}
+
+/// A kubelet with a wrong clock may not finish a handshake. The fix asks only about a file.
+void TestIncomplete::aSilentPortSaysNothingAboutFiles()
+{
+    const Case sick = fixture("tests/data/incomplete/slow-clock-and-silent-kubelet.case");
+    const CauseVerdict cause = m_engine->diagnose(sick).causes.value(0);
+    QCOMPARE(cause.id, u"clock-skew"_s);
+    QCOMPARE(cause.firstOffer(), u"enable-time-sync"_s);
 }
 
 void TestIncomplete::aBoundedLogIsComplete()

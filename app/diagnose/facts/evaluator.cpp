@@ -184,9 +184,9 @@ EvalResult Evaluator::factOn(const Expression &asked, const QString &node)
     const bool wanted = !exists || condition.values.isEmpty() || std::get<bool>(condition.values.first());
     if (facts.isEmpty()) {
         // There may be other subjects.
-        return m_facts.hasCompleteOutput(node, condition.id)
+        return m_facts.hasCompleteOutput(node, condition.id, condition.subject)
             ? EvalResult{truthOf(!wanted), {}}
-            : unknownWithout(m_facts, node, m_facts.reader().probesOfFact(condition.id));
+            : unknownWithout(m_facts, node, m_facts.sourcesOf(node, condition.id, condition.subject));
     }
     if (exists) {
         EvalResult found{wanted ? Truth::True : Truth::False, {}};
@@ -206,7 +206,8 @@ EvalResult Evaluator::factOn(const Expression &asked, const QString &node)
 EvalResult Evaluator::allowingForMore(EvalResult result, const Expression &condition, const QString &node,
                                       const QVector<const Fact *> &facts) const
 {
-    const QStringList probes = m_facts.incompleteAmong(node, m_facts.reader().probesOfFact(condition.id));
+    const QStringList probes =
+        m_facts.incompleteAmong(node, m_facts.sourcesOf(node, condition.id, condition.subject));
     const FactDeclaration *declared = m_facts.knowledge().fact(condition.id);
     if (probes.isEmpty() || !declared) {
         return result;

@@ -4,6 +4,7 @@
 #include "diagnose/facts/factstore.h"
 
 #include "core/freshness.h"
+#include "core/text/glob.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
 
@@ -295,9 +296,25 @@ bool FactStore::isTenantText(const SourceRef &source) const
     return read && read->tenantLines.contains(source.firstLine);
 }
 
-bool FactStore::hasCompleteOutput(const QString &node, const QString &key) const
+QStringList FactStore::sourcesOf(const QString &node, const QString &key, const QString &subject) const
 {
-    const QStringList probes = m_reader.probesOfFact(key);
+    QStringList probes = m_reader.probesOfFact(key);
+    if (subject.isEmpty()) {
+        return probes;
+    }
+    const auto isAsked = [&](const QString &each) { return globMatches(subject, each); };
+    for (const QString &id : incompleteAmong(node, probes)) {
+        const Probe *probe = m_knowledge.probe(id);
+        if (probe && !probe->subjects.isEmpty() && std::ranges::none_of(probe->subjects, isAsked)) {
+            probes.removeOne(id);
+        }
+    }
+    return probes;
+}
+
+bool FactStore::hasCompleteOutput(const QString &node, const QString &key, const QString &subject) const
+{
+    const QStringList probes = sourcesOf(node, key, subject);
     return isConclusive(node, probes, true) && incompleteAmong(node, probes).isEmpty();
 }
 

@@ -72,8 +72,11 @@ public:
     QVector<const Fact *> factsWithTenantText(const QString &node, const QString &key) const;
     /// A tenant can write the line that it points to.
     bool isTenantText(const SourceRef &source) const;
+    /// The probes of a fact, without the incomplete ones that cannot have a subject that matches the glob
+    /// (Probe::subjects). Empty `subject`: any.
+    QStringList sourcesOf(const QString &node, const QString &key, const QString &subject) const;
     /// An output that would contain it is complete and none is incomplete, so anything missing is absent.
-    bool hasCompleteOutput(const QString &node, const QString &key) const;
+    bool hasCompleteOutput(const QString &node, const QString &key, const QString &subject = {}) const;
     /// One of these probes returned its full output, or none applies to the node.
     bool isConclusive(const QString &node, const QStringList &probes, bool mustParse = false) const;
     /// Those of `probes` that were due on the node but did not deliver everything: timed out, capped, with

@@ -7,4 +7,5 @@ probes:
     run: !file served.sh
     seconds: 19
     anyOf: [openssl]
+    subjects: ['served:6443', 'served:10250', 'served:2379', 'served:2380']
     recognize: '^API server: (?:notAfter=|Certificate will |NTPSynchronized=)'
