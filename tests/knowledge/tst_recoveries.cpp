@@ -210,20 +210,31 @@ private slots:
     }
 
     /// Failing TLS handshakes keep such a node busy, and the probe that reads every file can time out.
-    void servedCertificatesAreEnoughToOfferTheRenewal()
+    void theRenewalIsOfferedIfReadingTheFilesTimesOut_data()
     {
-        auto expired = test::readCaseFixture(test::causeDirectory(QStringLiteral("etcd-cert-expired"))
-                                             + QStringLiteral("/sick.case"));
+        QTest::addColumn<QString>("cause");
+        QTest::addColumn<bool>("hasOutput");
+        QTest::newRow("only the served certificate") << "etcd-cert-expired" << false;
+        QTest::newRow("some of the files") << "apiserver-etcd-client-cert-expired" << true;
+    }
+
+    void theRenewalIsOfferedIfReadingTheFilesTimesOut()
+    {
+        QFETCH(QString, cause);
+        QFETCH(bool, hasOutput);
+        auto expired = test::readCaseFixture(test::causeDirectory(cause) + QStringLiteral("/sick.case"));
         QVERIFY(expired.has_value());
         const auto files =
             std::ranges::find(expired->artifacts, QStringLiteral("certificates.files"), &Artifact::probe);
         QVERIFY(files != expired->artifacts.end());
         files->state = ArtifactState::TimedOut;
-        files->output.clear();
-        files->sections.clear();
+        if (!hasOutput) {
+            files->output.clear();
+            files->sections.clear();
+        }
         const Diagnosis diagnosis =
             DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*expired);
-        QCOMPARE(diagnosis.causes.value(0).id, u"etcd-cert-expired");
+        QCOMPARE(diagnosis.causes.value(0).id, cause);
         QCOMPARE(diagnosis.causes.value(0).recovery, u"certificates");
     }
 

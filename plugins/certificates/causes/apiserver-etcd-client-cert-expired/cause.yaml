@@ -53,8 +53,9 @@ steps:
     command: mv {path.manifests}/kube-apiserver.yaml /root/ && sleep 20 && mv /root/kube-apiserver.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
 recovery:
-  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does.
-  - {if: 'not certificate.validity[{path.etcd-pki}/ca.pem] exists', use: certificates}
+  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does. The flag tells if the files were not read.
+  - if: etcd.flag-cert-file contains /etcd/server.crt or not certificate.validity[{path.etcd-pki}/ca.pem] exists
+    use: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:
