@@ -17,6 +17,7 @@
 
 #include <QFileInfo>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
@@ -95,6 +96,7 @@ private slots:
     void anOmissionIsNotAFileWithWrongPermissions();
     void whatWasReadStillCounts();
     void aSilentPortSaysNothingAboutFiles();
+    void everyPortThatIsTriedIsASubject();
     void aBoundedLogIsComplete();
     void omissionsAreSaved();
 
@@ -317,6 +319,20 @@ void TestIncomplete::aSilentPortSaysNothingAboutFiles()
     const CauseVerdict cause = m_engine->diagnose(sick).causes.value(0);
     QCOMPARE(cause.id, u"clock-skew"_s);
     QCOMPARE(cause.firstOffer(), u"enable-time-sync"_s);
+}
+
+/// The certificate of an unlisted port would count as absent after its handshake timed out.
+void TestIncomplete::everyPortThatIsTriedIsASubject()
+{
+    const Probe *probe = m_plugins.knowledge().probe(u"certificates.served"_s);
+    QVERIFY(probe);
+    QStringList tried;
+    const QRegularExpression call(uR"((?:^|&&)\s*served (\S+))"_s, QRegularExpression::MultilineOption);
+    for (const QRegularExpressionMatch &each : call.globalMatch(probe->run)) {
+        tried.append(u"served:"_s + each.captured(1));
+    }
+    QVERIFY(!tried.isEmpty());
+    QCOMPARE(probe->subjects, tried);
 }
 
 void TestIncomplete::aBoundedLogIsComplete()
