@@ -19,6 +19,7 @@ from suite.catalog import KINDS  # noqa: E402
 from suite.cluster import LAYOUTS  # noqa: E402
 from suite.gordian import Gordian, first_offer, name_of  # noqa: E402
 from suite.schedule import Schedule  # noqa: E402
+from suite.trial import keep_first_attempt  # noqa: E402
 
 PROGRAM = sys.argv.pop(1)
 BY_NAME = {kind.name: kind for kind in KINDS}
@@ -91,6 +92,17 @@ class Results(unittest.TestCase):
             path = pathlib.Path(directory, "results.tsv")
             results.write(path, [dataclasses.replace(FIXED, detail='"two"\tlines\nhere')])
             self.assertEqual(results.read(path), {FIXED.incident: dataclasses.replace(FIXED, detail='"two" lines here')})
+
+    def test_a_second_attempt_keeps_the_cases_of_the_first(self):
+        own, other = {"node-down.gordian", "node-down.json", "node-down-fixed.gordian"}, {"node-down-twice.gordian"}
+        with tempfile.TemporaryDirectory() as directory:
+            cases = pathlib.Path(directory, "cases")
+            cases.mkdir()
+            for name in own | other:
+                (cases / name).touch()
+            keep_first_attempt(cases.parent, "node-down")
+            self.assertEqual({each.name for each in (cases / "first-attempt").iterdir()}, own)
+            self.assertEqual({each.name for each in cases.glob("*.*")}, other)
 
     def test_only_a_complete_success_makes_a_fix_tested(self):
         def is_tested(**changes):

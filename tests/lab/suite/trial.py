@@ -26,10 +26,21 @@ AGREEMENT_SECONDS = 60
 ROLLBACK_SECONDS = 45
 # How long the cluster must stay healthy after the fix of an incident that comes and goes.
 STEADY_SECONDS = 90
+# Follow the name of the incident in the names of its further cases.
+FIXED, FIRST_USE = "-fixed", "-first-use"
 
 
 def yes_if(condition):
     return YES if condition else NO
+
+
+def keep_first_attempt(directory, name):
+    """Moves the cases of an incident to DIRECTORY/cases/first-attempt, where its second attempt does not replace them."""
+    kept = directory / "cases/first-attempt"
+    for label in ("", FIXED, FIRST_USE):
+        for each in (directory / "cases").glob(f"{name}{label}.*"):
+            kept.mkdir(exist_ok=True)
+            each.replace(kept / each.name)
 
 
 class Site:
@@ -171,7 +182,7 @@ class Trial:
 
     def judge(self, result, symptom, is_first_use=False):
         """Diagnoses the incident, enters the outcome in `result`, and returns the first offer."""
-        diagnosis, scored = self.diagnose([self.incident.truth], "-first-use" if is_first_use else "", symptom, is_first_use)
+        diagnosis, scored = self.diagnose([self.incident.truth], FIRST_USE if is_first_use else "", symptom, is_first_use)
         self.note(scored.stated())
         result.cause, result.wrong_confirmed, result.detail = scored.outcome, str(scored.wrong_confirmed()), diagnosis.report["verdict"]
         result.offer, result.healthy, result.agrees = NO, NO, yes_if(not diagnosis.healthy())
@@ -209,7 +220,7 @@ class Trial:
             self.result.agrees = yes_if(not self.gordian.diagnose(self.incident.targets()).healthy())
         else:
             self.result.healthy, self.result.seconds = YES, f"{end - start - self.paused:.0f}"
-            self.result.agrees = yes_if(self.reports_healthy("-fixed"))
+            self.result.agrees = yes_if(self.reports_healthy(FIXED))
             self.perform(self.reboot)
         if IRREVERSIBLE in output or "Point of no return" in output:
             self.result.rollback = "irreversible"
