@@ -123,6 +123,11 @@ const LimitPhrase kBounds[] = {
      false},
     {"case", QT_TRANSLATE_NOOP("report", "Cannot overwrite case file %1 with a report. Choose another name."),
      false},
+    {"second-case",
+     QT_TRANSLATE_NOOP("report",
+                       "%1 is a second case. Open one at a time, or use gordianctl compare to see how they "
+                       "differ."),
+     false},
     {"address", QT_TRANSLATE_NOOP("report", "\"%2\" is not a valid node address. Use [user@]host[:port]."),
      false},
     {"prose",

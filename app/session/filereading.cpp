@@ -306,17 +306,39 @@ Result<Case> caseFromTexts(const QVector<QByteArray> &texts, const KnowledgeBase
     return caseFrom({kept, transcripts, {}, {}}, knowledge);
 }
 
-Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge)
+Result<InputFiles> separateSavedCase(const QStringList &paths)
 {
-    if (!paths.isEmpty() && paths.first() != QLatin1String("-")) {
-        auto saved = CaseStore::read(paths.first());
-        if (saved && paths.size() > 1) {
-            return withFollowUp(*saved, caseFromFiles(paths.mid(1), knowledge), knowledge);
-        }
-        if (saved || !isNotCaseFile(saved.error())) {
-            return saved;
+    InputFiles files;
+    for (const QString &path : paths) {
+        auto read = path == u"-" ? Result<Case>(failure(ErrorCode::NotAGordianFile)) : CaseStore::read(path);
+        if (!read && isNotCaseFile(read.error())) {
+            files.raw.append(path);
+        } else if (!read) {
+            return tl::unexpected(read.error());
+        } else if (files.saved) {
+            return failure(
+                ErrorCode::Malformed, path,
+                {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QStringLiteral("second-case")}});
+        } else {
+            files.saved = std::move(*read);
         }
     }
+    return files;
+}
+
+Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge)
+{
+    return separateSavedCase(paths).and_then([&](const InputFiles &files) -> Result<Case> {
+        if (files.saved && files.raw.isEmpty()) {
+            return *files.saved;
+        }
+        const Result<Case> built = caseFromRawFiles(files.raw, knowledge);
+        return files.saved ? withFollowUp(*files.saved, built, knowledge) : built;
+    });
+}
+
+Result<Case> caseFromRawFiles(const QStringList &paths, const KnowledgeBase &knowledge)
+{
     CaseInputs material;
     material.source = paths.value(0);
     const QStringList all = expandFleetPaths(paths);

@@ -39,8 +39,19 @@ OpenedFiles readPasted(const QByteArray &text, const KnowledgeBase &knowledge);
 OpenedFiles readFollowUp(Case current, const Diagnosis &asked, const Result<Case> &answer,
                          const KnowledgeBase &knowledge);
 
-/// If the first file is a case or a report: that case, with the other files added. Otherwise a case built
-/// from all bundles, transcripts and text. "-" is stdin; a directory of transcripts is a fleet.
+struct InputFiles {
+    std::optional<Case> saved; ///< from a case file or a report
+    QStringList raw; ///< the other paths, in their order; not read yet
+};
+
+/// Finds the saved case among the files, in any position. Errors: a file is missing, the case is damaged, or
+/// there are two.
+Result<InputFiles> separateSavedCase(const QStringList &paths);
+
+/// A case built from bundles, transcripts and text. "-" is stdin; a directory of transcripts is a fleet.
+Result<Case> caseFromRawFiles(const QStringList &paths, const KnowledgeBase &knowledge);
+
+/// The saved case among the files, with the others added; without one, as caseFromRawFiles().
 Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge);
 
 /// A node for each transcript among the texts, and one, "pasted", for all the rest.

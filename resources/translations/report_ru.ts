@@ -1856,6 +1856,10 @@
         <translation>Не удалось прочитать %1: файл обрезан. Скопируйте или скачайте его заново.</translation>
     </message>
     <message>
+        <source>%1 is a second case. Open one at a time, or use gordianctl compare to see how they differ.</source>
+        <translation>%1 — второй файл диагностики. Открывайте их по одному или сравните командой gordianctl compare.</translation>
+    </message>
+    <message>
         <source>Cannot overwrite case file %1 with a report. Choose another name.</source>
         <translation>Нельзя перезаписать файл диагностики %1 отчётом. Выберите другое имя.</translation>
     </message>

@@ -23,7 +23,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
 
 #include <algorithm>
 
@@ -138,13 +137,15 @@ ExitCode runReport(const Arguments &arguments, const PluginHost &plugins, Termin
 ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                    const Phrases &phrases)
 {
-    const QStringList files =
-        arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")} : arguments.targets;
-    auto saved = files.size() > 1 && QFileInfo(files.first()).isFile() ? CaseStore::read(files.first())
-                                                                       : failure(ErrorCode::NothingToDo);
-    auto pasted = caseFromFiles(files.mid(saved ? 1 : 0), plugins.knowledge());
+    const auto files =
+        separateSavedCase(arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")} : arguments.targets);
+    if (!files) {
+        return reportProblem(files.error(), terminal, phrases);
+    }
+    const auto &[saved, raw] = *files;
+    auto pasted = raw.isEmpty() ? Result<Case>(*saved) : caseFromRawFiles(raw, plugins.knowledge());
     std::optional<Diagnosis> earlier;
-    if (saved && pasted) {
+    if (saved && !raw.isEmpty() && pasted) {
         earlier = DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*saved);
         const OpenedFiles whole = readFollowUp(*saved, *earlier, pasted, plugins.knowledge());
         pasted = whole.opened ? Result<Case>(*whole.opened) : tl::unexpected(whole.problems.first());

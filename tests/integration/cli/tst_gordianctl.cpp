@@ -55,6 +55,8 @@ private slots:
     void diagnosesPastedText_data();
     void diagnosesPastedText();
     void saysWhenAddedTextChangesNothing();
+    void continuesACaseThatIsNotTheFirstFile();
+    void refusesToMergeTwoCases();
     void aPendingStandbyIsNoFailure();
     void colorsOnlyOnTerminal();
     void everyShellAcceptsProbes_data();
@@ -445,6 +447,31 @@ void TestGordianctl::saysWhenAddedTextChangesNothing()
     QVERIFY2(idle.err.contains("did not change"), idle.all());
     const RunResult useful = m_home.run(add, "SystemdCgroup = false\ncgroupDriver: systemd\n");
     QVERIFY2(useful.out.contains(kCause) && !useful.err.contains("did not change"), useful.all());
+}
+
+void TestGordianctl::continuesACaseThatIsNotTheFirstFile()
+{
+    m_home.run(QStringLiteral("triage --case=later.gordian").split(u' '), "cni plugin not initialized\n");
+    const QString path = m_home.path(QStringLiteral("later.gordian"));
+    const QString id = CaseStore::read(path).value().id;
+    m_home.write(QStringLiteral("answer.txt"), "SystemdCgroup = false\ncgroupDriver: systemd\n");
+    const RunResult added =
+        m_home.run(QStringLiteral("triage answer.txt later.gordian --case=later.gordian").split(u' '));
+    QCOMPARE(CaseStore::read(path).value().id, id);
+    QVERIFY2(added.out.contains(kCause), added.all());
+}
+
+/// Merged, two checks of one cluster would have each node twice.
+void TestGordianctl::refusesToMergeTwoCases()
+{
+    for (const char *name : {"--case=one.gordian", "--case=two.gordian"}) {
+        m_home.run({QStringLiteral("triage"), QLatin1String(name)}, "cni plugin not initialized\n");
+    }
+    for (const char *command : {"triage", "explain"}) {
+        const RunResult merged = m_home.run(
+            {QLatin1String(command), QStringLiteral("one.gordian"), QStringLiteral("two.gordian")});
+        QVERIFY2(merged.reportsError("two.gordian is a second case"), merged.all());
+    }
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
