@@ -89,10 +89,10 @@ texts:
     ru: apiserver-etcd-client.crt истёк, а серверный сертификат etcd — нет.
   - en: >-
       Renew apiserver-etcd-client.crt. kubeadm does not manage certificates created by Kubespray; re-sign those with the
-      etcd CA.
+      etcd CA. If the other certificates have expired too, use "renew all", and restart every control plane pod.
     ru: >-
       Обновите apiserver-etcd-client.crt. Сертификатами, созданными Kubespray, kubeadm не управляет: переподпишите их с
-      помощью CA etcd.
+      помощью CA etcd. Если истекли и остальные сертификаты, выполните «renew all» и перезапустите все поды control plane.
   - en: Overwrites apiserver-etcd-client.crt
     ru: Перезаписывает apiserver-etcd-client.crt
   - en: 'kubeadm: apiserver-etcd-client certificate has expired'
@@ -340,10 +340,10 @@ texts:
     ru: 'Истёк один из сертификатов etcd: на порту (2379 или 2380) либо на диске (etcd/server.crt или etcd/peer.crt).'
   - en: >-
       Renew the etcd certificates. kubeadm does not manage certificates created by Kubespray; re-sign those with the
-      etcd CA.
+      etcd CA. If the other certificates have expired too, use "renew all", and restart every control plane pod.
     ru: >-
       Обновите сертификаты etcd. Сертификатами, созданными Kubespray, kubeadm не управляет: переподпишите их с помощью
-      CA etcd.
+      CA etcd. Если истекли и остальные сертификаты, выполните «renew all» и перезапустите все поды control plane.
   - en: Overwrites the etcd certificates
     ru: Перезаписывает сертификаты etcd
   - en: 'kubeadm: etcd certificate has expired'

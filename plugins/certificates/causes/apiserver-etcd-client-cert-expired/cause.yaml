@@ -44,7 +44,7 @@ steps:
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)
   - text: >-
       Renew apiserver-etcd-client.crt. kubeadm does not manage certificates created by Kubespray; re-sign those with the
-      etcd CA.
+      etcd CA. If the other certificates have expired too, use "renew all", and restart every control plane pod.
     command: kubeadm certs renew apiserver-etcd-client
     risk: Overwrites apiserver-etcd-client.crt
   - text: >-

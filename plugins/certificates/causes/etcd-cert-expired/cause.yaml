@@ -67,7 +67,7 @@ steps:
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)
   - text: >-
       Renew the etcd certificates. kubeadm does not manage certificates created by Kubespray; re-sign those with the
-      etcd CA.
+      etcd CA. If the other certificates have expired too, use "renew all", and restart every control plane pod.
     command: kubeadm certs renew etcd-server && kubeadm certs renew etcd-peer && kubeadm certs renew etcd-healthcheck-client
     risk: Overwrites the etcd certificates
   - text: >-
