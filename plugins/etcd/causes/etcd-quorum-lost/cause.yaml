@@ -43,7 +43,7 @@ steps:
       Recover the missing members first: check why etcd is down on each of their nodes. The cluster recovers once a
       majority is up.
     command: crictl ps -a --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
-    risk: This causes no data loss.
+    risk: None. No data is lost.
   - text: 'Only if the missing members are permanently lost: use the guided recovery etcd-quorum. Do not restart the survivor first.'
     risk: Writes that only the lost members hold are lost.
   - text: >-
