@@ -18,7 +18,7 @@ struct CaseWriter::Stores {
     std::unique_ptr<CaseStore> current;
     std::unique_ptr<CaseStore> prepared;
     bool isWaveScheduled = false; ///< a checkpoint is due soon
-    bool isOutputScheduled = false;
+    bool isWriteScheduled = false;
     qint64 lastCheckpointMs = 0; ///< last checkpoint duration, ms
 };
 
@@ -169,6 +169,7 @@ void CaseWriter::enqueue(Job job)
             report(path, written.error());
         }
     });
+    gather(CheckpointTrigger::Write);
 }
 
 void CaseWriter::put(const NodeRecord &record)
@@ -179,7 +180,6 @@ void CaseWriter::put(const NodeRecord &record)
 void CaseWriter::put(const Artifact &artifact)
 {
     enqueue([artifact](CaseStore &store) { return store.putArtifact(artifact); });
-    gather(CheckpointTrigger::Answer);
 }
 
 void CaseWriter::put(const RunEntry &entry)
@@ -189,13 +189,13 @@ void CaseWriter::put(const RunEntry &entry)
 }
 
 // Checkpoints so the file is complete without its WAL. This copies a large case, so wait at least as long as
-// the last one took, and do not run it for every artifact.
+// the last one took, and do not run it for every write.
 void CaseWriter::gather(CheckpointTrigger pace)
 {
     static constexpr qint64 kCheckpointIntervalMs = 2000;
     QMetaObject::invokeMethod(m_worker, [this, pace, path = m_path] {
         bool &isScheduled =
-            pace == CheckpointTrigger::Wave ? m_stores->isWaveScheduled : m_stores->isOutputScheduled;
+            pace == CheckpointTrigger::Wave ? m_stores->isWaveScheduled : m_stores->isWriteScheduled;
         if (std::exchange(isScheduled, true)) {
             return;
         }

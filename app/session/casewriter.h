@@ -61,7 +61,7 @@ signals:
 private:
     using Job = std::function<Result<void>(CaseStore &)>;
     void enqueue(Job job);
-    enum class CheckpointTrigger { Wave, Answer };
+    enum class CheckpointTrigger { Wave, Write };
     void gather(CheckpointTrigger pace);
     void report(const QString &path, const Error &error); ///< on m_thread
     void prepare(const QString &path, const std::function<bool()> &make);

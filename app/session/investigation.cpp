@@ -342,6 +342,7 @@ void Investigation::setNotes(const QString &notes)
 {
     d->investigated.notes = withoutSecrets(notes.trimmed());
     d->writer.setNotes(d->investigated.notes);
+    emit notesChanged();
 }
 
 void Investigation::setChangeMarks(const ChangeMarks &marks)

@@ -105,6 +105,7 @@ signals:
     void leftOut(const gordian::SkippedHost &node); ///< removed as a duplicate of another node
     void diagnosisChanged();
     void changesMarked();
+    void notesChanged();
     void offerWithheld(); ///< only the next step of diagnosis() has changed
     void collectingChanged(bool collecting);
     void saved(const QString &path);

@@ -5171,6 +5171,10 @@ file:    %5, line %6</source>
         <translation>Заметки</translation>
     </message>
     <message>
+        <source>Part of your notes looks like a secret, and is saved and exported as “withheld”. If it is not a secret, reword it.</source>
+        <translation>Часть заметок похожа на секрет: при сохранении и экспорте она заменяется на «withheld». Если это не секрет, измените формулировку.</translation>
+    </message>
+    <message>
         <source>Your notes: who was affected, and what happens next</source>
         <translation>Ваши заметки: кого затронул сбой и что делать дальше</translation>
     </message>

@@ -70,6 +70,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_anonymize(new QCheckBox(this)),
       m_compare(new QCheckBox(this)),
       m_notes(new QPlainTextEdit(this)),
+      m_notesWarning(new TextLabel(FontRole::Small, this)),
       m_html(new QPushButton(this)),
       m_copy(new QPushButton(this)),
       m_pdf(new QPushButton(this)),
@@ -106,6 +107,8 @@ void ReportPage::buildUi()
     auto *document = columnLayout(kSpaceSm);
     document->addWidget(m_previewPanel, 1);
     document->addWidget(m_notes);
+    m_notesWarning->setHealthTone(Health::Degraded);
+    document->addWidget(m_notesWarning);
     row->addLayout(document, 1);
     row->addWidget(buildSidebar());
     orderTabsByLayout(*work);
@@ -202,11 +205,14 @@ void ReportPage::showNotes()
 {
     const QSignalBlocker unchanged(m_notes);
     m_notes->setPlainText(m_investigation.currentCase().notes);
+    m_notesWarning->hide();
 }
 
 void ReportPage::storeNotes()
 {
-    m_investigation.setNotes(m_notes->toPlainText());
+    const QString typed = m_notes->toPlainText().trimmed();
+    m_investigation.setNotes(typed);
+    m_notesWarning->setVisible(m_investigation.currentCase().notes != typed);
     if (m_previewed) { // an export may come before the next preview
         m_previewed->investigated.notes = m_investigation.currentCase().notes;
     }
@@ -345,6 +351,8 @@ void ReportPage::retranslate()
 {
     m_notes->setAccessibleName(tr("Notes"));
     m_notes->setPlaceholderText(tr("Your notes: who was affected, and what happens next"));
+    m_notesWarning->setText(tr("Part of your notes looks like a secret, and is saved and exported as "
+                               "“withheld”. If it is not a secret, reword it."));
     m_empty->setTexts(
         tr("No report yet"),
         tr("The report is generated as data is collected. It contains the diagnosis, the evidence, and the "

@@ -96,6 +96,7 @@ private:
     QCheckBox *m_compare;
     QString m_earlierCase;
     QPlainTextEdit *m_notes;
+    TextLabel *m_notesWarning;
     QPushButton *m_html;
     QPushButton *m_copy;
     QPushButton *m_pdf;

@@ -27,6 +27,8 @@ FileSaver::FileSaver(Investigation &investigation, const Language &language, Mes
 {
     connect(&investigation, &Investigation::saved, this, &FileSaver::showSaved);
     connect(&investigation, &Investigation::savingFailed, this, &FileSaver::showSaveError);
+    // A case from a report or a read-only file has no file to take them.
+    connect(&investigation, &Investigation::notesChanged, this, &FileSaver::persistCase);
 }
 
 QString FileSaver::freshCasePath() const

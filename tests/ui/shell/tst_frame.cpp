@@ -139,6 +139,9 @@ private slots:
     void aPastedCaseIsKeptUntilThrownAway();
     void caseTitleHasNodeDateAndCause();
     void anOpenedCaseIsSavedAtOnce();
+    void notesReachTheCaseFile_data();
+    void notesReachTheCaseFile();
+    void saysWhenNotesAreRedacted();
     void theNumbersOnCollectAgree();
     void showsActualAuthMethod();
     void unprivilegedNodeIsNotGreen();
@@ -702,6 +705,48 @@ void TestFrame::anOpenedCaseIsSavedAtOnce()
     for (const QVariantList &title : std::as_const(titles)) {
         QVERIFY(!title.first().toString().contains(QLatin1String("not saved")));
     }
+}
+
+void TestFrame::notesReachTheCaseFile_data()
+{
+    QTest::addColumn<bool>("isWritable");
+    QTest::newRow("its own file") << true;
+    QTest::newRow("a new file if its source is read-only") << false;
+}
+
+void TestFrame::notesReachTheCaseFile()
+{
+    QFETCH(const bool, isWritable);
+    const QString path = m_harness->directory.filePath(QStringLiteral("it.gordian"));
+    QVERIFY(CaseStore::create(path, caseWithDiscoveredNode()).has_value());
+    window().openFiles({isWritable ? path : healthyDemoCase()});
+    SOON(!shown().nodes.isEmpty() && window().isSettled());
+    window().goTo(Page::Report);
+    QTest::keyClicks(m_harness->find<QPlainTextEdit>("reportNotes"), QStringLiteral("Shop was down"));
+    // Without its write-ahead log, as when the user mails it while the window is open.
+    const auto notesInACopy = [&] {
+        const QString copy = m_harness->directory.filePath(QStringLiteral("copy.gordian"));
+        QFile::remove(copy);
+        QFile source(m_harness->investigation->filePath());
+        return source.exists() && source.copy(copy) ? CaseStore::read(copy).value_or(Case()).notes
+                                                    : QString();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(notesInACopy(), QStringLiteral("Shop was down"), 20000);
+}
+
+void TestFrame::saysWhenNotesAreRedacted()
+{
+    window().openFiles({healthyDemoCase()});
+    SOON(window().page() == Page::Overview && window().isSettled());
+    window().goTo(Page::Report);
+    auto *notes = m_harness->find<QPlainTextEdit>("reportNotes");
+    const auto isWarned = [&] { return textShownIn(notes->parentWidget()).contains(u"like a secret"); };
+    SOON(notes->isVisible());
+    notes->setPlainText(QStringLiteral("Credentials: not affected"));
+    QVERIFY(isWarned());
+    picture(QStringLiteral("redacted-notes"));
+    notes->setPlainText(QStringLiteral("The credentials were not affected.\n"));
+    QVERIFY(!isWarned());
 }
 
 void TestFrame::theNumbersOnCollectAgree()
