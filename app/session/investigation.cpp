@@ -445,6 +445,12 @@ void Investigation::Private::keepDiagnosis(const QVector<Node> &nodes)
     }
 }
 
+bool canCollect(const Case &investigated)
+{
+    return std::ranges::any_of(investigated.nodes,
+                               [](const NodeRecord &record) { return record.node.via != Via::Offline; });
+}
+
 void Investigation::collect(const CollectOptions &options, const std::optional<QStringList> &only,
                             ChangeBaseline since)
 {

@@ -122,4 +122,7 @@ private:
     std::unique_ptr<Private> d;
 };
 
+/// It has a node that Investigation::collect() would connect to.
+bool canCollect(const Case &investigated);
+
 } // namespace gordian

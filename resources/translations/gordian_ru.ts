@@ -3724,6 +3724,10 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Gordian</translation>
     </message>
     <message>
+        <source>This demo is a recording, so Gordian does not connect to its nodes.</source>
+        <translation>Это демозапись, поэтому Gordian не подключается к её узлам.</translation>
+    </message>
+    <message>
         <source>The knowledge pack in %1 is not approved, so its commands do not run.</source>
         <translation>Пакет знаний в %1 не одобрен, поэтому его команды не выполняются.</translation>
     </message>
@@ -4098,8 +4102,8 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>На рабочем столе</translation>
     </message>
     <message>
-        <source>They need a connection to the nodes</source>
-        <translation>Нужно подключение к узлам</translation>
+        <source>They need a connection to real nodes</source>
+        <translation>Нужно подключение к реальным узлам</translation>
     </message>
     <message>
         <source>The age of the snapshots is unknown</source>

@@ -44,16 +44,6 @@
 
 namespace gordian::ui {
 
-namespace {
-
-bool canCollect(const Case &shown)
-{
-    return std::ranges::any_of(shown.nodes,
-                               [](const NodeRecord &record) { return record.node.via != Via::Offline; });
-}
-
-} // namespace
-
 FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Language &language, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),

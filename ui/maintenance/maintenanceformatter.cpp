@@ -478,7 +478,7 @@ MaintenanceSection MaintenanceFormatter::recoveries() const
     section.note = m_state.hasLiveNodes ? tr("%1 of %2 available")
                                               .arg(std::ranges::count_if(section.rows, isAvailable))
                                               .arg(section.rows.size())
-                                        : tr("They need a connection to the nodes");
+                                        : tr("They need a connection to real nodes");
     return section;
 }
 

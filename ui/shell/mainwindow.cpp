@@ -33,6 +33,7 @@
 #include "shell/windowkeys.h"
 
 #include "demo/demonode.h"
+#include "demo/recordeddemos.h"
 #include "session/clusters/clustertracker.h"
 #include "session/fixing/fixrunner.h"
 #include "shell/assistantwiring.h"
@@ -348,10 +349,9 @@ void MainWindow::connectMaintenance()
 
 void MainWindow::collectAgain()
 {
-    const auto isOffline = [](const NodeRecord &record) { return record.node.via == Via::Offline; };
-    if (const auto &nodes = m_investigation.currentCase().nodes; std::ranges::all_of(nodes, isOffline)) {
+    if (const Case &shown = m_investigation.currentCase(); !canCollect(shown)) {
         // A saved case may name a kubeconfig of someone else.
-        if (const auto api = nodes.value(0).api; api && api->kubeconfig.isEmpty()) {
+        if (const auto api = shown.nodes.value(0).api; api && api->kubeconfig.isEmpty()) {
             return m_opener->openContext(api->context);
         }
         goTo(Page::Connect);
@@ -584,6 +584,12 @@ void MainWindow::showNode(const QString &node)
 
 void MainWindow::diagnoseNodes(const QStringList &nodes)
 {
+    if (const Case &shown = m_investigation.currentCase(); isRecordedDemo(shown) && !canCollect(shown)) {
+        m_messages->showMessage(MessageBar::Kind::Notice, [] {
+            return tr("This demo is a recording, so Gordian does not connect to its nodes.");
+        });
+        return;
+    }
     if (page() != Page::Connect) {
         goTo(Page::Collect);
         m_navigator->waitForPrompts();

@@ -6,6 +6,7 @@
 
 #include "casefile/casestore.h"
 #include "demo/recordeddemos.h"
+#include "findings/findingspage.h"
 #include "progress/collectmodel.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
@@ -142,6 +143,7 @@ private slots:
     void notesReachTheCaseFile_data();
     void notesReachTheCaseFile();
     void saysWhenNotesAreRedacted();
+    void aRecordingIsNotRetried();
     void theNumbersOnCollectAgree();
     void showsActualAuthMethod();
     void unprivilegedNodeIsNotGreen();
@@ -747,6 +749,15 @@ void TestFrame::saysWhenNotesAreRedacted()
     picture(QStringLiteral("redacted-notes"));
     notes->setPlainText(QStringLiteral("The credentials were not affected.\n"));
     QVERIFY(!isWarned());
+}
+
+void TestFrame::aRecordingIsNotRetried()
+{
+    window().openFiles({recordedDemoCase(QStringLiteral("quorum"))});
+    SOON(window().page() == Page::Findings && window().isSettled());
+    emit window().findChild<FindingsPage *>()->tryAgainRequested({shown().nodes.first().node.id});
+    QCOMPARE(window().page(), Page::Findings);
+    SAYS(window().messages().text(), "is a recording");
 }
 
 void TestFrame::theNumbersOnCollectAgree()
