@@ -20,7 +20,7 @@ GORDIAN_TEST_PACKAGES="
 GORDIAN_DEB_PACKAGES="dpkg-dev file python3"
 GORDIAN_WINDOWS_PACKAGES="
     g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode tcl
-    python3 unicode-data"
+    python3 python3-six unicode-data"
 GORDIAN_LINT_PACKAGES="python3-ruamel.yaml clang clang-tidy clang-format clazy shellcheck shfmt"
 # Debian 12 has KSyntaxHighlighting for Qt 5 only; installer/ksyntaxhighlighting builds it with these.
 GORDIAN_HIGHLIGHTING_PACKAGES="extra-cmake-modules dpkg-dev xz-utils"
