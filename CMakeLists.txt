@@ -1,11 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
-cmake_minimum_required(VERSION 3.25...4.4)
-project(Gordian VERSION 1.0.0 LANGUAGES CXX
+cmake_minimum_required(VERSION 4.4)
+project(Gordian VERSION 1.2.0 LANGUAGES CXX
         DESCRIPTION "Finds the one cause behind a Kubernetes cluster that does not come up")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/installer/cmake)
 include(GordianOptions)
+include(GordianCompiler)
+include(GordianRuntime)
 include(GordianPackages)
 include(GordianModules)
 include(GordianUnity)

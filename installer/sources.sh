@@ -47,8 +47,18 @@ upstream_source() (
 # source_versions PACKAGE...: prints "NAME VERSION" for the source of each installed package, for installer/sbom.
 source_versions() { dpkg-query -W -f '${source:Package} ${source:Version}\n' "$@"; }
 
+# runtime_version BUILD: the same for the libstdc++ and libgcc of a compiler that is not the distribution's, if any.
+runtime_version() {
+    [ ! -d "$1/runtime" ] || echo "gcc $(${CXX:-c++} -dumpfullversion) generic"
+}
+
+# conda_field PREFIX PACKAGE FIELD: a field of the record of an installed conda package.
+conda_field() {
+    python3 -c 'import json, sys; print(json.load(open(sys.argv[1]))[sys.argv[2]])' "$1/conda-meta/$2"-[0-9]*.json "$3"
+}
+
 # The libraries that consist of headers, which every build has compiled in.
-header_versions() { source_versions nlohmann-json3-dev libtomlplusplus-dev libexpected-dev libcli11-dev libdtl-dev; }
+header_versions() { source_versions nlohmann-json3-dev libtomlplusplus-dev libcli11-dev libdtl-dev; }
 
 # The same for a Linux build, which on Debian 12 also has a static KSyntaxHighlighting.
 compiled_in_versions() {

@@ -10,7 +10,7 @@ endif()
 
 foreach(kind IN LISTS kinds)
     add_executable(gordian_${kind}_tests ${CMAKE_CURRENT_BINARY_DIR}/${kind}_main.cpp)
-    target_include_directories(gordian_${kind}_tests PRIVATE . ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/ui)
+    target_include_directories(gordian_${kind}_tests PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/ui)
     target_link_libraries(gordian_${kind}_tests PRIVATE Qt6::Test gordian_test_sources)
     if(kind IN_LIST kinds_with_widgets)
         gordian_use_headers(gordian_${kind}_tests widgets)

@@ -14,6 +14,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/micromamba
       - uses: actions/cache@v4
         with:
           path: |
@@ -21,7 +22,7 @@ jobs:
             ~/.cache/ccache
           key: ${{ matrix.image }}-${{ hashFiles('installer/**') }}
       - run: installer/test
-      - run: tests/accuracy/replay
+      - run: . installer/environment.sh && tests/accuracy/replay
 
   # The nearest thing to a Mac: its compiler, and a recent Qt.
   clang:
@@ -30,6 +31,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates clang
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/micromamba
       - run: CXX=clang++ installer/run
 
   sanitizers:
@@ -42,6 +44,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/micromamba
       - run: installer/sanitize ${{ matrix.preset }}
 
   lint:
@@ -50,4 +53,6 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
       - uses: actions/checkout@v4
+        with: { fetch-depth: 0 } # the history tells old files from new ones
+      - uses: ./.github/actions/micromamba
       - run: installer/lint

@@ -11,7 +11,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [exhaustive, sanitizers, incidents_1, incidents_2, faults, fixes, interruptions, node, window, workloads, mcp, topologies, network,
-          reboots, upgrades, recoveries, versions]
+          mutations_told, mutations_unaided, reboots, upgrades, recoveries, versions]
     # A Debian 12 machine with micromamba whose runner is root: see tests/lab/README.md.
     runs-on: [self-hosted, linux]
     timeout-minutes: 360

@@ -15,6 +15,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates debootstrap
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/micromamba
       - run: installer/test && installer/package
       - run: debootstrap --variant=minbase bookworm build/minimal
       - run: tests/integration/package/portable build/package/*.run build/minimal
@@ -33,6 +34,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/micromamba
       - run: installer/package --windows && installer/bootstrap --tests
       - run: tests/integration/package/windows build/package/*-setup.exe
       - uses: actions/upload-artifact@v4

@@ -47,6 +47,7 @@ private:
     void replace(Prediction &predicted) { replaceAll(predicted.finding, predicted.says); }
     void replace(ChangedPath &place) { replaceAll(place.path, place.before, place.after); }
     void replace(FixRunEvent &event) { replace(event.detail); }
+    void replace(OwnEdit &edit) { replaceAll(edit.fixRun, edit.node, edit.paths, edit.change); }
     void replace(FixRunStep &step)
     {
         replaceAll(step.text, step.change, step.undo, step.places, step.trouble);
@@ -192,7 +193,11 @@ void CaseAnonymizer::learnTexts()
 void CaseAnonymizer::rewrite(Case &whole, Rewrite how)
 {
     m_rewrite = std::move(how);
-    replaceAll(whole.title, whole.notes, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns);
+    replaceAll(whole.title, whole.notes, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns,
+               whole.baseline.ownEdits);
+    if (whole.damage) {
+        replaceAll(whole.damage->lostOutputs, whole.damage->lostRecords);
+    }
     ClusterSnapshot &baseline = whole.baseline.snapshot;
     replaceAll(baseline.nodes, baseline.objects, baseline.failures, baseline.failingWorkloads);
     m_rewrite = nullptr;
@@ -290,7 +295,7 @@ Result<QStringList> CaseAnonymizer::learnCase()
     learnBaseline(m_input.investigated.baseline.snapshot, m_aliases.names());
     learnTexts();
     if (m_aliases.names().isIncomplete()) {
-        return tl::unexpected(
+        return std::unexpected(
             tooLarge(m_input.investigated.title, QStringLiteral("nodes"), NameAliases::kMaxNames));
     }
     return left;
@@ -315,6 +320,10 @@ AnonymizedCase CaseAnonymizer::run(const QStringList &left)
             step.change = step.isDiff ? QString::fromUtf8(m_aliases.withoutComments(step.change.toUtf8()))
                                       : step.change;
         }
+    }
+    for (OwnEdit &edit : whole.baseline.ownEdits) {
+        edit.change =
+            edit.isDiff ? QString::fromUtf8(m_aliases.withoutComments(edit.change.toUtf8())) : edit.change;
     }
     rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
     result.map = m_aliases.map();
@@ -354,13 +363,15 @@ Result<AnonymizedCase> anonymize(const ReportInput &input)
     // The case id is random and is not exported, so it serves as the secret.
     TextAliases aliases(input.knowledge, input.investigated.id.toUtf8());
     CaseAnonymizer anonymizer(input, aliases);
-    return anonymizer.learnCase().map([&](const QStringList &left) { return anonymizer.run(left); });
+    return anonymizer.learnCase().transform([&](const QStringList &left) { return anonymizer.run(left); });
 }
 
 Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input)
 {
     const auto aliases = std::make_shared<TextAliases>(input.knowledge, input.investigated.id.toUtf8());
-    return CaseAnonymizer(input, *aliases).learnCase().map([&](const QStringList &) { return aliases; });
+    return CaseAnonymizer(input, *aliases).learnCase().transform([&](const QStringList &) {
+        return aliases;
+    });
 }
 
 QStringList warningsOf(const AnonymizedCase &result, const Diagnosis &before, const Diagnosis &after,

@@ -106,7 +106,7 @@ QString wordStartPattern()
     return QStringLiteral(R"((?<![A-Za-z0-9](?<!%[0-9A-F]{2})(?<!\\[nt])(?<!\\u00[0-9a-f]{2})))");
 }
 
-NameAliases::NameAliases(const KnowledgeBase &knowledge)
+NameAliases::NameAliases(const KnowledgeBase &knowledge) : m_usage(knowledge)
 {
     static const QRegularExpression word(QStringLiteral(R"((?<!\\)[A-Za-z][A-Za-z0-9]*)"));
     const auto take = [&](const QRegularExpressionMatch &match) { m_words << match.captured().toLower(); };
@@ -118,6 +118,10 @@ NameAliases::NameAliases(const KnowledgeBase &knowledge)
     }
     for (const Distribution &distribution : knowledge.distributions()) {
         forEachMatch(word, distribution.places.values().join(u' '), take);
+        m_components << distribution.id;
+    }
+    for (const Component &component : knowledge.components()) {
+        m_components << component.id;
     }
     for (const FactDeclaration &fact : knowledge.facts()) {
         forEachMatch(word, fact.key, take);
@@ -162,6 +166,12 @@ void NameAliases::add(AliasKind kind, const QString &name, const QString &ending
 
 bool NameAliases::learnHost(const QString &name)
 {
+    return learnHost(name, true);
+}
+
+bool NameAliases::learnHost(const QString &name, bool isCertain)
+{
+    static const QSet<QString> roles = setOfWords("master worker controlplane registry mirror");
     static const QRegularExpression hostName(QStringLiteral(R"(^(?=.*[^\d.])\w[\w.-]{0,252}(?<![.-])$)"),
                                              QRegularExpression::UseUnicodePropertiesOption);
     static const QRegularExpression eventNumber(QStringLiteral(R"((?<=[a-z\d])\.[0-9a-f]{12,}$)"));
@@ -170,9 +180,14 @@ bool NameAliases::learnHost(const QString &name)
         return true; // an address, or empty
     }
     const QString first = small.section(u'.', 0, 0);
-    const bool stays = isTechnicalTerm(first);
+    const bool isEveryones =
+        first.size() < 2 || m_components.contains(first) || (isDefaultName(first) && !roles.contains(first));
+    const bool stays = isTechnicalTerm(first) && (isEveryones || !isCertain);
     if (!stays && !isUpstreamDomain(small.section(u'.', -2))) {
         add(AliasKind::Host, first);
+        if (isTechnicalTerm(first)) {
+            m_spellings << first << name.section(u'.', 0, 0);
+        }
     }
     if (small.contains(u'.')) {
         learnDomain(small.count(u'.') > 1 || isPrivateSuffix(small.section(u'.', 1)) ? small.section(u'.', 1)
@@ -254,8 +269,8 @@ void NameAliases::learnHostList(const QString &list)
 void NameAliases::learnNamesIn(const QString &text)
 {
     findNames(text, [this](NamePosition position, const QString &name) {
-        if (position == NamePosition::Node) {
-            learnHost(name);
+        if (position == NamePosition::Node || position == NamePosition::NodeField) {
+            learnHost(name, position == NamePosition::NodeField);
         } else if (position == NamePosition::Hosts) {
             learnHostList(name);
         } else if (position == NamePosition::Login) {
@@ -299,7 +314,7 @@ void NameAliases::learnHostsFile(const QString &text)
 {
     for (const QString &line : text.split(u'\n')) {
         for (const QString &name : line.section(u'#', 0, 0).simplified().split(u' ').mid(1)) {
-            learnHost(name);
+            learnHost(name, false);
         }
     }
 }
@@ -310,6 +325,13 @@ bool NameAliases::appliesBetween(const Alias &alias, QByteArrayView before, QByt
     if (alias.original == kK8sAbbreviation) {
         const bool continues = isAlphanumeric(after, 1) && QByteArrayView("-._/").contains(after.front());
         return !continues || (before.endsWith('-') && !after.startsWith(".io"));
+    }
+    if (m_spellings.contains(alias.original)) {
+        const bool hasDomain = after.startsWith('.')
+            && lengthOfNameAt(
+                   after.sliced(1).first(std::min(after.size() - 1, kMaxAliasedLength)).toByteArray(), 0)
+                > 0;
+        return hasDomain || m_usage.isName(before, alias.original, after);
     }
     return alias.kind != AliasKind::Account || !m_words.contains(alias.original) || after.startsWith('@')
         || before.endsWith("/home/") || before.endsWith("/users/") || before.endsWith("user=");
@@ -339,7 +361,7 @@ qsizetype NameAliases::lengthOfNameAt(const QByteArray &text, qsizetype at) cons
 Alias NameAliases::aliasOf(const QString &name) const
 {
     const auto found = m_aliases.constFind(lowercased(name));
-    if (found == m_aliases.cend()) {
+    if (found == m_aliases.cend() || (m_spellings.contains(found->original) && !m_spellings.contains(name))) {
         return {AliasKind::Host, name, name};
     }
     Alias alias = *found;

@@ -6,6 +6,7 @@
 // then replaced everywhere. One thread.
 
 #include "anonymize/anonymize.h"
+#include "anonymize/wordusage.h"
 
 #include <QMap>
 #include <QSet>
@@ -17,7 +18,8 @@ public:
     /// Words that packs match on are technical terms, not names.
     explicit NameAliases(const KnowledgeBase &knowledge);
 
-    /// False: a term, not replaced.
+    /// For a name that is certainly a host's. If it is also a common word, it is replaced where it is not
+    /// used as that word. False: Kubernetes or an installer gives this name to everyone, so it stays.
     bool learnHost(const QString &name);
     void learnDomain(const QString &name);
     void learnAccount(const QString &name);
@@ -40,11 +42,15 @@ public:
 private:
     bool isTechnicalTerm(const QString &name) const;
     void add(AliasKind kind, const QString &name, const QString &ending = {});
+    bool learnHost(const QString &name, bool isCertain);
     void learnLabel(QString label);
     void learnHostList(const QString &list);
     bool appliesBetween(const Alias &alias, QByteArrayView before, QByteArrayView after) const;
 
     QSet<QString> m_words;
+    QSet<QString> m_components; ///< and distributions
+    WordUsage m_usage;
+    QSet<QString> m_spellings; ///< of the hosts that are named with a common word
     QSet<QString> m_seenDomains;
     QMap<QString, Alias> m_aliases; ///< by lowercase name
     QSet<QByteArray> m_prefixes; ///< of all names, up to each word boundary

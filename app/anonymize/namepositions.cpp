@@ -18,7 +18,8 @@ struct PositionRule {
 
 QVector<PositionRule> loadPositionRules()
 {
-    const QStringList kinds = QStringLiteral("node login hosts account id").split(u' '); // as NamePosition
+    const QStringList kinds =
+        QStringLiteral("node login hosts account id nodefield").split(u' '); // as NamePosition
     QFile file(QStringLiteral(":/anonymize/namepositions.txt"));
     if (!file.open(QIODevice::ReadOnly)) {
         qFatal("namepositions.txt is not embedded");

@@ -10,7 +10,7 @@
 
 namespace gordian {
 
-enum class NamePosition { Node, Login, Hosts, Account, Identifier };
+enum class NamePosition { Node, Login, Hosts, Account, Identifier, NodeField };
 
 /// `text` has one character per byte; `found` receives each distinct name per position, decoded as UTF-8.
 void findNames(const QString &text, const std::function<void(NamePosition, const QString &)> &found);

@@ -173,7 +173,7 @@ Result<QString> searchEvidence(const Case &investigated, const QString &pattern,
         const auto found =
             linesMatching(redacted(QString::fromUtf8(each.output + each.errors)).split(u'\n'), pattern);
         if (!found) {
-            return tl::unexpected(found.error());
+            return std::unexpected(found.error());
         }
         if (!found->isEmpty()) {
             const QString name =

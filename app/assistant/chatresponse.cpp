@@ -51,7 +51,7 @@ void mergeCalls(QMap<int, ChatToolCall> &calls, const Json::array_t &pieces)
 
 } // namespace
 
-tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &body)
+std::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &body)
 {
     using enum ModelFailure::Reason;
     QString text;
@@ -62,12 +62,12 @@ tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &bod
     for (const QByteArray &bytes : chunks) {
         const Json chunk = parseJson(bytes).value_or(Json());
         if (const Json &error = valueAt(chunk, "error"); error.is_object() || error.is_string()) {
-            return tl::unexpected(
+            return std::unexpected(
                 ModelFailure{Rejected, error.is_object() ? textAt(error, "message") : jsonText(error)});
         }
         const Json &choices = valueAt(chunk, "choices");
         if (!choices.is_array() || calls.size() > kMaxCallsPerResponse) {
-            return tl::unexpected(ModelFailure{Malformed});
+            return std::unexpected(ModelFailure{Malformed});
         }
         if (choices.empty()) {
             continue;
@@ -81,26 +81,26 @@ tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &bod
         mergeCalls(calls, itemsAt(message, "tool_calls"));
     }
     if (!refusal.isEmpty() || finishReason == u"content_filter") {
-        return tl::unexpected(ModelFailure{Refused, refusal});
+        return std::unexpected(ModelFailure{Refused, refusal});
     }
     if (!chunks.isEmpty() && (finishReason.isEmpty() || finishReason == u"length")) {
-        return tl::unexpected(ModelFailure{Truncated});
+        return std::unexpected(ModelFailure{Truncated});
     }
     // Some servers leave a model's reasoning in the text.
     text = (text.startsWith(u"<think>") ? text.section(u"</think>"_s, 1) : text).trimmed();
     if ((text.isEmpty() && calls.isEmpty()) || calls.size() > kMaxCallsPerResponse) {
-        return tl::unexpected(ModelFailure{Malformed});
+        return std::unexpected(ModelFailure{Malformed});
     }
     return ChatResponse{text.left(kMaxFieldLength), calls.values()};
 }
 
-tl::expected<QStringList, ModelFailure> parseModelList(const QByteArray &body)
+std::expected<QStringList, ModelFailure> parseModelList(const QByteArray &body)
 {
     constexpr qsizetype kMaxModels = 2'000;
     static const QRegularExpression printable(uR"(\A[!-~]{1,200}\z)"_s);
     const Json list = parseJsonObject(body).value_or(Json::object());
     if (!list.contains("data")) { // null if Ollama has no model yet
-        return tl::unexpected(ModelFailure{ModelFailure::Reason::Malformed});
+        return std::unexpected(ModelFailure{ModelFailure::Reason::Malformed});
     }
     QStringList ids =
         mapped(itemsAt(list, "data"), [](const Json &each) { return textAt(each, "id"); }).mid(0, kMaxModels);

@@ -21,8 +21,8 @@ struct ChatResponse {
 };
 
 /// A response without a finish reason is incomplete, and an error.
-tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &body);
+std::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &body);
 /// The sorted IDs in a response to GET /models. Malformed if it has no list.
-tl::expected<QStringList, ModelFailure> parseModelList(const QByteArray &body);
+std::expected<QStringList, ModelFailure> parseModelList(const QByteArray &body);
 
 } // namespace gordian

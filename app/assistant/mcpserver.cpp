@@ -55,11 +55,15 @@ Json serverInfo()
 
 Json listedTool(const Tool &tool)
 {
+    Json annotations{{"readOnlyHint", tool.kind != Tool::Kind::Propose}, {"openWorldHint", false}};
+    if (tool.kind == Tool::Kind::Propose) {
+        annotations["destructiveHint"] = false; // it only adds a file on the workstation
+    }
     return {{"name", tool.name},
             {"description", tool.description},
             {"inputSchema", tool.inputSchema()},
             {"outputSchema", ToolResult::schema()},
-            {"annotations", {{"readOnlyHint", true}, {"openWorldHint", false}}}};
+            {"annotations", annotations}};
 }
 
 } // namespace
@@ -183,7 +187,7 @@ void McpServer::enqueue(const Request &request)
     if (request.params.contains("arguments") && !valueAt(request.params, "arguments").is_object()) {
         reject(request, kInvalidParams, u"The arguments must be an object."_s);
     } else if (m_calls.size() >= kMaxPendingCalls
-               || std::ranges::count(m_calls, request.id, &Request::id) > 0) {
+               || std::ranges::contains(m_calls, request.id, &Request::id)) {
         reject(request, kInvalidRequest,
                u"Too many calls are pending, or one has this ID. Wait for their results."_s);
     } else {
@@ -232,7 +236,7 @@ void McpServer::finishCall(const ToolResult &result)
 {
     const Request request = m_calls.takeFirst();
     // Checked only now, so that the audit log has the attempt.
-    if (std::ranges::count(m_toolbox.tools(), textAt(request.params, "name"), &Tool::name) == 0) {
+    if (!std::ranges::contains(m_toolbox.tools(), textAt(request.params, "name"), &Tool::name)) {
         reject(request, kInvalidParams, u"Unknown tool. See tools/list."_s);
     } else {
         reply(request,

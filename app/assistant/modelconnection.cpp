@@ -29,20 +29,20 @@ void trustPrivateCa(QNetworkRequest &request)
     }
 }
 
-tl::expected<QByteArray, ModelFailure> bodyOf(QNetworkReply &reply)
+std::expected<QByteArray, ModelFailure> bodyOf(QNetworkReply &reply)
 {
     using enum ModelFailure::Reason;
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     if (reply.error() == QNetworkReply::SslHandshakeFailedError) {
-        return tl::unexpected(ModelFailure{Certificate, reply.errorString()});
+        return std::unexpected(ModelFailure{Certificate, reply.errorString()});
     }
     if (status == 0 || !reply.isOpen()) {
-        return tl::unexpected(ModelFailure{Connection, reply.errorString()});
+        return std::unexpected(ModelFailure{Connection, reply.errorString()});
     }
     if (status != kHttpOk) {
         const auto response = parseChatResponse(reply.readAll());
         const QString reason = response ? QString() : response.error().detail;
-        return tl::unexpected(ModelFailure{Rejected, u"HTTP %1 %2"_s.arg(status).arg(reason).trimmed()});
+        return std::unexpected(ModelFailure{Rejected, u"HTTP %1 %2"_s.arg(status).arg(reason).trimmed()});
     }
     return reply.readAll();
 }
@@ -77,14 +77,18 @@ std::optional<ModelFailure> ModelConnection::refusal() const
 void ModelConnection::complete(const QByteArray &request, const Handler<ChatResponse> &done)
 {
     send(m_settings.url(), request, [this, done](const auto &body) {
-        done(body.and_then(parseChatResponse).map_error([this](const auto &why) { return withoutKey(why); }));
+        done(body.and_then(parseChatResponse).transform_error([this](const auto &why) {
+            return withoutKey(why);
+        }));
     });
 }
 
 void ModelConnection::listModels(const Handler<QStringList> &done)
 {
     send(m_settings.modelsUrl(), {}, [this, done](const auto &body) {
-        done(body.and_then(parseModelList).map_error([this](const auto &why) { return withoutKey(why); }));
+        done(body.and_then(parseModelList).transform_error([this](const auto &why) {
+            return withoutKey(why);
+        }));
     });
 }
 
@@ -92,7 +96,7 @@ void ModelConnection::listModels(const Handler<QStringList> &done)
 void ModelConnection::send(const QUrl &url, const QByteArray &body, const Handler<QByteArray> &done)
 {
     if (const auto why = refusal()) {
-        done(tl::unexpected(*why));
+        done(std::unexpected(*why));
         return;
     }
     QNetworkRequest header(url);
@@ -114,7 +118,7 @@ void ModelConnection::send(const QUrl &url, const QByteArray &body, const Handle
         if (reply->bytesAvailable() > kMaxResponseBytes) {
             reply->disconnect(this);
             reply->deleteLater();
-            done(tl::unexpected(ModelFailure{ModelFailure::Reason::Malformed}));
+            done(std::unexpected(ModelFailure{ModelFailure::Reason::Malformed}));
         }
     });
 }

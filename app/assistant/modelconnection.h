@@ -19,7 +19,7 @@ namespace gordian {
 
 class ModelConnection : public QObject {
 public:
-    template <typename T> using Handler = std::function<void(const tl::expected<T, ModelFailure> &)>;
+    template <typename T> using Handler = std::function<void(const std::expected<T, ModelFailure> &)>;
 
     ModelConnection(ModelSettings settings, Secret apiKey, QObject *parent = nullptr);
 

@@ -5,7 +5,10 @@
 
 #include "anonymize/artifactedits.h"
 #include "anonymize/textaliases.h"
+#include "diagnose/diagnose.h"
 #include "guard/secretfilter.h"
+#include "report/formats/brief.h"
+#include "session/exportedcase.h"
 
 namespace gordian {
 
@@ -102,6 +105,17 @@ QString textForModel(const QString &text, TextAliases *aliases)
         QRegularExpression::UseUnicodePropertiesOption);
     const QString shown = withoutUrlPaths(withoutSecrets(text)).replace(card, u"withheld"_s);
     return aliases ? aliases->learnAndReplace(shown).replace(localPart, u"withheld"_s) : shown;
+}
+
+QString briefForModel(const ReportInput &input, const PluginHost &plugins, const QString &language,
+                      ApplicationData applications, TextAliases *aliases)
+{
+    const auto filtered = caseForModel(input.investigated, input.knowledge, applications, aliases);
+    const Diagnosis shown =
+        filtered ? DiagnosisEngine(input.knowledge, plugins.parsers()).diagnose(*filtered) : input.diagnosis;
+    const QByteArray text =
+        renderBrief({filtered ? *filtered : input.investigated, shown, input.knowledge}, {language});
+    return textForModel(QString::fromUtf8(text), aliases);
 }
 
 } // namespace gordian

@@ -11,10 +11,12 @@
 
 namespace gordian {
 
+class PluginHost;
 class TextAliases;
+struct ReportInput;
 
 /// Logs of applications, and ConfigMaps other than those of Kubernetes and its network.
-enum class ApplicationData { Withheld, Shared };
+enum class ApplicationData : bool { Withheld = false, Shared = true };
 
 /// Tells the model why data is missing, and how the user can opt in. Not translated.
 QString applicationDataRefusal();
@@ -29,5 +31,9 @@ std::optional<Case> caseForModel(const Case &investigated, const KnowledgeBase &
 /// Without secrets, card numbers and the paths of unknown URLs. With `aliases`, also anonymized, and without
 /// the local part of email addresses.
 QString textForModel(const QString &text, TextAliases *aliases);
+
+/// The brief of caseForModel(), as textForModel() shows it.
+QString briefForModel(const ReportInput &input, const PluginHost &plugins, const QString &language,
+                      ApplicationData applications, TextAliases *aliases = nullptr);
 
 } // namespace gordian

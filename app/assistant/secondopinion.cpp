@@ -62,16 +62,12 @@ std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigat
             knowledge = investigation.knowledge(), plugins = &investigation.plugins(), language, anonymize,
             applications] {
         const auto brief = [&](const std::shared_ptr<TextAliases> &aliases) {
-            const auto filtered = caseForModel(investigated, knowledge, applications, aliases.get());
-            const Diagnosis shown =
-                filtered ? DiagnosisEngine(knowledge, plugins->parsers()).diagnose(*filtered) : diagnosis;
-            const QByteArray text =
-                renderBrief({filtered ? *filtered : investigated, shown, knowledge}, {language});
-            return AssistantBrief{textForModel(QString::fromUtf8(text), aliases.get()), aliases,
-                                  applications};
+            return AssistantBrief{briefForModel({investigated, diagnosis, knowledge}, *plugins, language,
+                                                applications, aliases.get()),
+                                  aliases, applications};
         };
         return (anonymize ? aliasesFor({investigated, diagnosis, knowledge}) : std::shared_ptr<TextAliases>())
-            .map(brief);
+            .transform(brief);
     };
 }
 
@@ -80,8 +76,9 @@ SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &acc
     : QObject(parent),
       m_investigation(investigation),
       // A copy, so that the names in a discarded draft of the question do not become aliases.
-      m_access{access.mayConnect, access.options, access.auditLog,
-               brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr, brief.applications},
+      m_access{access.mayConnect,  access.options,
+               access.auditLog,    brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr,
+               brief.applications, access.journals},
       m_settings(std::move(settings)),
       m_toolbox(investigation, m_access),
       m_answer{.model = m_settings.model,
@@ -107,6 +104,7 @@ SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &acc
     }
     ask(question);
     connect(&m_toolbox, &Toolbox::finished, this, &SecondOpinion::addToolResult);
+    connect(&m_toolbox, &Toolbox::proposed, this, &SecondOpinion::proposed);
     connect(&m_deadline, &QTimer::timeout, this, [this] { fail({ModelFailure::Reason::Timeout}); });
     connect(&investigation, &Investigation::caseReplaced, this, &SecondOpinion::stop);
 }
@@ -174,7 +172,7 @@ void SecondOpinion::post()
     emit transcriptChanged();
 }
 
-void SecondOpinion::handleResponse(const tl::expected<ChatResponse, ModelFailure> &response)
+void SecondOpinion::handleResponse(const std::expected<ChatResponse, ModelFailure> &response)
 {
     if (!m_deadline.isActive()) {
         return;

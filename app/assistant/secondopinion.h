@@ -45,13 +45,14 @@ public:
 
 signals:
     void toolCalled(const QString &call); ///< untrusted
+    void proposed(const QString &id); ///< it waits for a person
     void transcriptChanged();
     void answered(const gordian::ModelAnswer &answer);
     void failed(const gordian::ModelFailure &failure);
 
 private:
     void post();
-    void handleResponse(const tl::expected<ChatResponse, ModelFailure> &response);
+    void handleResponse(const std::expected<ChatResponse, ModelFailure> &response);
     void callNextTool();
     void addToolResult(const ToolResult &result);
     void conclude(const QString &text);

@@ -14,6 +14,8 @@
 #include "report/summary/headline.h"
 #include "report/visibletext.h"
 
+#include <ranges>
+
 namespace gordian {
 
 using namespace Qt::StringLiterals;
@@ -24,6 +26,7 @@ constexpr qsizetype kPageLength = 8000;
 constexpr qsizetype kMaxToolLineLength = 1500;
 constexpr qsizetype kMaxAuditedLength = 300;
 constexpr qsizetype kMaxAuditedArguments = 8;
+constexpr qsizetype kMaxAuditedChanges = 20;
 constexpr std::chrono::minutes kToolTimeout{10};
 
 QString auditedText(const QString &text)
@@ -31,18 +34,32 @@ QString auditedText(const QString &text)
     return withoutSecrets(text.left(kPageLength)).left(kMaxAuditedLength);
 }
 
+/// A value may be a whole map or list.
+Json restoredThroughout(Json json, const TextAliases &aliases)
+{
+    if (json.is_string()) {
+        return aliases.restored(jsonText(json));
+    }
+    if (json.is_structured()) {
+        for (Json &each : json) {
+            each = restoredThroughout(each, aliases);
+        }
+    }
+    return json;
+}
+
 /// Patterns are matched against anonymized text instead, or they could spell out a real name.
 Json withRealNames(Json arguments, const TextAliases *aliases)
 {
-    for (const char *key : {"node", "name", "namespace", "path", "unit"}) {
-        if (aliases && valueAt(arguments, key).is_string()) {
-            arguments[key] = aliases->restored(textAt(arguments, key));
+    for (const char *key : {"node", "name", "namespace", "path", "unit", "changes", "reason"}) {
+        if (aliases && !valueAt(arguments, key).is_null()) {
+            arguments[key] = restoredThroughout(valueAt(arguments, key), *aliases);
         }
     }
     return arguments;
 }
 
-Json auditedArguments(const Json &arguments)
+Json auditedMembers(const Json &arguments)
 {
     Json audited = Json::object();
     qsizetype count = 0;
@@ -51,6 +68,16 @@ Json auditedArguments(const Json &arguments)
             audited[auditedText(QString::fromStdString(key)).toStdString()] =
                 auditedText(toolArgumentText(value));
         }
+    }
+    return audited;
+}
+
+/// Each change by itself, so that a long one does not crowd out the others.
+Json auditedArguments(const Json &arguments)
+{
+    Json audited = auditedMembers(arguments);
+    if (const Json::array_t &changes = itemsAt(arguments, "changes"); !changes.empty()) {
+        audited["changes"] = jsonArray(changes | std::views::take(kMaxAuditedChanges), auditedMembers);
     }
     return audited;
 }
@@ -98,7 +125,7 @@ Toolbox::Toolbox(Investigation &investigation, ToolAccess access, QObject *paren
       m_tools(toolCatalog(investigation.plugins().approvals().runnable(investigation.knowledge().probes())))
 {
     m_tools.removeIf([this](const Tool &tool) {
-        return (tool.readsCluster() && m_investigation.currentCase().nodes.isEmpty())
+        return (tool.needsNodes() && m_investigation.currentCase().nodes.isEmpty())
             || (tool.needsConnection() && !m_access.mayConnect)
             || (tool.kind == Tool::Kind::Network && !m_access.options.networkTests);
     });
@@ -118,7 +145,7 @@ void Toolbox::call(const QString &name, const Json &arguments)
         ? start(name, arguments)
         : failure(ErrorCode::FileNotWritable, u"The audit log cannot be written: "_s + logged.error().detail);
     if (!started) {
-        finish(tl::unexpected(started.error()));
+        finish(std::unexpected(started.error()));
     }
 }
 
@@ -128,7 +155,7 @@ Result<void> Toolbox::start(const QString &name, const Json &arguments)
     auto values = tool == m_tools.end() ? failure(ErrorCode::Malformed, u"Unknown tool."_s)
                                         : tool->validated(withRealNames(arguments, m_access.aliases.get()));
     if (!values) {
-        return tl::unexpected(values.error());
+        return std::unexpected(values.error());
     }
     if (tool->kind == Tool::Kind::NextPage) {
         const ToolResult *rest = m_remainders.object(values->value(u"cursor"_s));
@@ -147,9 +174,14 @@ Result<void> Toolbox::start(const QString &name, const Json &arguments)
     const QString match = values->take(u"match"_s);
     m_run = new ToolRun(m_investigation, m_access, *tool, *values, this);
     connect(m_run, &ToolRun::finished, this,
-            [this, match, isEvidence = tool->readsCluster()](const Result<QString> &text) {
+            [this, match, isEvidence = tool->yieldsEvidence()](const Result<QString> &text) {
                 finish(text, isEvidence, match);
             });
+    connect(m_run, &ToolRun::proposed, this, [this](const QString &id) {
+        // If this fails, so does the next call.
+        std::ignore = appendToAuditLog(m_access.auditLog, {{"call", m_calls}, {"proposal", id}});
+        emit proposed(id);
+    });
     m_timeout.start(kToolTimeout);
     m_run->start(isStale && m_access.mayConnect && tool->readsCluster());
     return {};

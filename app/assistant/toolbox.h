@@ -9,6 +9,7 @@
 #include "assistant/auditlog.h"
 #include "assistant/modelview.h"
 #include "assistant/toolcatalog.h"
+#include "fix/journal.h"
 #include "session/investigation.h"
 
 #include <QCache>
@@ -38,6 +39,7 @@ struct ToolAccess {
     QString auditLog = defaultAuditLog();
     std::shared_ptr<TextAliases> aliases = {}; ///< if set, the caller sees and uses only these names
     ApplicationData applications = ApplicationData::Withheld;
+    QString journals = defaultJournalDirectory(); ///< of fixes; the proposals are there too
 
     /// The text as a model may see it: see textForModel().
     QString redacted(const QString &text) const;
@@ -58,6 +60,7 @@ public:
 
 signals:
     void progressed(); ///< a probe has finished
+    void proposed(const QString &id); ///< it waits for a person
     void finished(const gordian::ToolResult &result);
 
 private:

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The read-only tools that an AI assistant may call, and their arguments (ADR 31). Their texts are for a
-// model, and are not translated. Plain values; any thread.
+// The tools that an AI assistant may call, and their arguments (ADR 31). None changes a cluster. Their texts
+// are for a model, and are not translated. Plain values; any thread.
 
 #include "core/probe.h"
 #include "core/result.h"
@@ -27,7 +27,9 @@ struct Tool {
         Upgrade,
         Reboot,
         PreviewFix,
+        Propose,
         NodeProbe,
+        Proposals,
         Triage,
         LookUpCause,
         NextPage
@@ -40,9 +42,12 @@ struct Tool {
     QStringList optional = {};
     QString probe = {}; ///< of a NodeProbe
 
-    /// Its result comes from the cluster, not from the caller or the documentation.
+    /// It needs the evidence of the cluster.
     bool readsCluster() const { return kind <= Kind::NodeProbe; }
-    bool needsConnection() const { return kind >= Kind::Network && readsCluster(); }
+    /// Its result comes from the cluster, not from the caller or the documentation.
+    bool yieldsEvidence() const { return readsCluster() && kind != Kind::Propose; }
+    bool needsNodes() const { return kind <= Kind::Proposals; }
+    bool needsConnection() const { return kind >= Kind::Network && needsNodes(); }
     nlohmann::json inputSchema() const;
     /// Errors: Malformed, with a message for the caller.
     Result<ToolArguments> validated(const nlohmann::json &arguments) const;
@@ -50,7 +55,7 @@ struct Tool {
 
 /// The built-in tools, and one for each of `probes` in kToolWave.
 QVector<Tool> toolCatalog(const QVector<Probe> &probes);
-/// A string, number or boolean as text; empty for anything else.
+/// A string as it is; a number, boolean or list as JSON; empty for anything else.
 QString toolArgumentText(const nlohmann::json &value);
 /// The shell variable that holds an argument.
 QString toolVariable(const QString &argument);

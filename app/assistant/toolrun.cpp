@@ -5,9 +5,13 @@
 
 #include "anonymize/textaliases.h"
 #include "assistant/casequeries.h"
+#include "assistant/proposaltools.h"
 #include "casefile/casestore.h"
+#include "core/json.h"
+#include "core/lists.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"
+#include "import/pastedtext.h"
 #include "report/formats/brief.h"
 #include "session/fixing/fixrunner.h"
 #include "session/probefollower.h"
@@ -59,6 +63,12 @@ void ToolRun::whenIdle(const std::function<void()> &next)
 
 void ToolRun::collect(const CollectOptions &options, const std::function<void()> &next)
 {
+    if (const auto kept =
+            std::exchange(m_hasCollected, true) ? Result<void>() : m_investigation.keepEvidence();
+        !kept) {
+        finish(failure(kept.error().code, m_phrases.error(kept.error())));
+        return;
+    }
     m_isCollecting = true;
     m_investigation.collect(options);
     whenIdle(next);
@@ -90,6 +100,11 @@ void ToolRun::dispatch()
         runProbe();
     } else if (m_tool.kind == Tool::Kind::PreviewFix) {
         previewFix();
+    } else if (m_tool.kind == Tool::Kind::Propose) {
+        propose();
+    } else if (m_tool.kind == Tool::Kind::Proposals) {
+        // Clients commonly give up on a call after a minute.
+        reportProposals(QDeadlineTimer(std::chrono::seconds(m_arguments[u"wait"_s] == u"true" ? 50 : 0)));
     } else if (m_tool.kind == Tool::Kind::Upgrade || m_tool.kind == Tool::Kind::Reboot) {
         runPreflight();
     } else {
@@ -142,7 +157,7 @@ Result<QString> ToolRun::query() const
         return describeObjects(words, m_arguments[u"resource"_s], m_arguments[u"namespace"_s],
                                m_arguments[u"name"_s]);
     case Tool::Kind::Changes:
-        return describeChanges(words);
+        return QString(describeChanges(words) + (m_access.mayConnect ? describeReverts(words) : QString()));
     case Tool::Kind::Network:
         return describeNetworkTests(words);
     case Tool::Kind::Upgrade:
@@ -155,7 +170,8 @@ Result<QString> ToolRun::query() const
         return briefOf({pasted, diagnose(pasted), knowledge}, m_phrases);
     }
     default:
-        return briefOf(input, m_phrases);
+        return QString(briefOf(input, m_phrases)
+                       + (m_access.mayConnect ? describeEditors(words) : QString()));
     }
 }
 
@@ -202,7 +218,7 @@ void ToolRun::previewFix()
             if (fix.id != m_arguments[u"fix"_s] || (!m_node.isEmpty() && fix.node != m_node)) {
                 continue;
             }
-            auto *runner = new FixRunner(m_investigation, defaultJournalDirectory(), this);
+            auto *runner = new FixRunner(m_investigation, m_access.journals, this);
             connect(runner, &FixRunner::planned, this,
                     [this](const Plan &plan) { finish(withoutComments(describePlan(plan, m_phrases))); });
             connect(runner, &FixRunner::lost, this, [this](const ConnectFailure &why) {
@@ -215,6 +231,41 @@ void ToolRun::previewFix()
         }
     }
     finish(failure(ErrorCode::NothingToDo, u"The diagnosis offers no such fix. Call diagnose."_s));
+}
+
+void ToolRun::propose()
+{
+    const KnowledgeBase &knowledge = m_investigation.knowledge();
+    const auto proposal = storeProposal(
+        parseJson(m_arguments[u"changes"_s].toUtf8()).value_or(Json()), m_arguments[u"reason"_s],
+        {m_investigation.currentCase(), m_investigation.diagnosis(), knowledge},
+        ProposalStore(m_access.journals));
+    if (proposal) {
+        emit proposed(proposal->id);
+    }
+    finish(proposal.transform([&](const Proposal &stored) { return describeProposal(stored, knowledge); }));
+}
+
+/// Another process applies them, so it polls.
+void ToolRun::reportProposals(QDeadlineTimer patience)
+{
+    const QString wanted = m_arguments.value(u"proposal"_s);
+    QVector<Proposal> all = ProposalStore(m_access.journals).allFor(m_investigation.currentCase());
+    all.removeIf([&](const Proposal &each) { return !wanted.isEmpty() && each.id != wanted; });
+    if (all.isEmpty() && !wanted.isEmpty()) {
+        finish(failure(ErrorCode::NothingToDo, u"There is no such proposal for these nodes."_s));
+        return;
+    }
+    using enum ProposalStatus;
+    if (!all.isEmpty() && QList{Waiting, Applying, Applied}.contains(all.first().status)
+        && !patience.hasExpired()) {
+        QTimer::singleShot(std::chrono::milliseconds(500), this,
+                           [this, patience] { reportProposals(patience); });
+        return;
+    }
+    const QStringList texts = mapped(
+        all, [this](const Proposal &each) { return describeProposal(each, m_investigation.knowledge()); });
+    finish(texts.join(u"\n\n"));
 }
 
 } // namespace gordian

@@ -9,6 +9,8 @@
 #include "report/summary/caseformatter.h"
 #include "session/investigation.h"
 
+#include <QDeadlineTimer>
+
 namespace gordian {
 
 class ToolRun : public QObject {
@@ -24,6 +26,7 @@ public:
     void cancel();
 
 signals:
+    void proposed(const QString &id); ///< before finished()
     /// Redacted and, if requested, anonymized.
     void finished(const gordian::Result<QString> &text);
 
@@ -39,6 +42,8 @@ private:
     void runPreflight();
     void runProbe();
     void previewFix();
+    void propose();
+    void reportProposals(QDeadlineTimer patience);
 
     Investigation &m_investigation;
     ToolAccess m_access;
@@ -48,6 +53,7 @@ private:
     QString m_node; ///< ID; empty: all
     std::function<void()> m_next;
     bool m_isCollecting = false;
+    bool m_hasCollected = false;
 };
 
 } // namespace gordian

@@ -57,7 +57,7 @@ Result<std::optional<QByteArray>> CaseBudget::unpacked(const QByteArray &stream,
         return failure(ErrorCode::Malformed, QStringLiteral("output over its declared size"));
     }
     if (!bytes && bytes.error().code != ErrorCode::TooLarge) {
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     }
     m_unpacked -= bytes ? bytes->size() : most; // failures cost too
     return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
@@ -75,7 +75,7 @@ Result<void> CaseBudget::checkCounts(const Case &whole)
                   {"records", whole.fixRuns.size(), kMaxFixRuns}};
     for (const auto &each : bounds) {
         if (each.count > each.most) {
-            return tl::unexpected(tooLarge({}, QLatin1String(each.bound), each.most));
+            return std::unexpected(tooLarge({}, QLatin1String(each.bound), each.most));
         }
     }
     return {};
@@ -95,18 +95,18 @@ Result<Case> CaseBudget::checked(Case whole)
         nodes.insert(artifact.node);
     }
     if (longest > kMaxCaseNameLength) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("names"), kMaxCaseNameLength));
+        return std::unexpected(tooLarge({}, QStringLiteral("names"), kMaxCaseNameLength));
     }
     if (nodes.size() > kMaxCaseNodes) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("nodes"), kMaxCaseNodes));
+        return std::unexpected(tooLarge({}, QStringLiteral("nodes"), kMaxCaseNodes));
     }
-    return checkCounts(whole).map([&] { return std::move(whole); });
+    return checkCounts(whole).transform([&] { return std::move(whole); });
 }
 
 Result<Json> CaseBudget::record(const QByteArray &json)
 {
     if (json.size() > kMaxRecordBytes) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxRecordBytes));
+        return std::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxRecordBytes));
     }
     auto parsed = parseJsonObject(json);
     if (parsed) {
@@ -114,7 +114,7 @@ Result<Json> CaseBudget::record(const QByteArray &json)
         migrateRecord(*parsed, m_format);
     }
     if (m_entries > kMaxListEntries) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxListEntries));
+        return std::unexpected(tooLarge({}, QStringLiteral("records"), kMaxListEntries));
     }
     return parsed;
 }

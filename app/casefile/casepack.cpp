@@ -10,8 +10,10 @@
 #include "casefile/migration.h"
 #include "core/json.h"
 #include "core/privatefile.h"
+#include "guard/secretfilter.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 #include <QtEndian>
 
 #include <algorithm>
@@ -70,7 +72,7 @@ public:
             const QByteArray tag = m_buffer.mid(m_at, 4);
             const auto length = qFromBigEndian<quint64>(m_buffer.constData() + m_at + 4);
             if (length > quint64(kMaxRecordBytes) || ++m_records > kMaxRecords + 1) {
-                return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxRecords));
+                return std::unexpected(tooLarge({}, QStringLiteral("records"), kMaxRecords));
             }
             const auto whole = kRecordHeader + static_cast<qsizetype>(length);
             if (m_buffer.size() - m_at < whole) {
@@ -108,7 +110,7 @@ private:
         }
         const auto json = m_budget.record(bytes);
         return json ? described(tag, *json).and_then([this] { return CaseBudget::checkCounts(m_case); })
-                    : tl::unexpected(json.error());
+                    : std::unexpected(json.error());
     }
 
     Result<void> described(const QByteArray &tag, const Json &json)
@@ -121,19 +123,19 @@ private:
         } else if (tag == m_fixTag) {
             auto fixRun = fixRunFromJson(json);
             if (!fixRun) {
-                return tl::unexpected(fixRun.error());
+                return std::unexpected(fixRun.error());
             }
             m_case.fixRuns.append(*std::move(fixRun));
         } else if (tag == "NODE") {
             auto node = nodeFromJson(json);
             if (!node) {
-                return tl::unexpected(node.error());
+                return std::unexpected(node.error());
             }
             m_case.nodes.append(*std::move(node));
         } else {
             auto artifact = artifactFromJson(json, std::exchange(m_output, {}), std::exchange(m_errors, {}));
             if (!artifact) {
-                return tl::unexpected(artifact.error());
+                return std::unexpected(artifact.error());
             }
             m_case.artifacts.append(*std::move(artifact));
         }
@@ -159,10 +161,27 @@ bool isPackedCase(const QByteArray &start)
     return start.startsWith(kPackMagic);
 }
 
+QString exportedNotes(const Case &whole)
+{
+    // People write "**password**: X" or "password - X", which no program prints.
+    static const QRegularExpression emphasis(QStringLiteral(R"([*`]|\b_+|_+\b)"));
+    static const QRegularExpression dash(QStringLiteral(R"((?<=\w) [-\x{2013}\x{2014}] )"));
+    QStringList lines = withoutSecrets(whole.notes).split(u'\n');
+    for (QString &line : lines) {
+        const QString plain = QString(line).remove(emphasis).replace(dash, QStringLiteral(": "));
+        if (const QString filtered = withoutSecrets(plain); filtered != plain) {
+            line = filtered;
+        }
+    }
+    return lines.join(u'\n');
+}
+
 QByteArray packCase(const Case &whole)
 {
     QByteArray contents;
-    appendRecord(contents, "HEAD", compactJson(headerToJson(whole)));
+    Case head = whole;
+    head.notes = exportedNotes(whole);
+    appendRecord(contents, "HEAD", compactJson(headerToJson(head)));
     for (const NodeRecord &node : whole.nodes) {
         appendRecord(contents, "NODE", compactJson(nodeToJson(node)));
     }
@@ -194,14 +213,14 @@ Result<Case> unpackCase(const QByteArray &bytes)
     }
     const auto length = qFromBigEndian<quint64>(bytes.constData() + kLengthOffset);
     if (length > quint64(kMaxContentBytes)) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("unpacked"), kMaxContentBytes));
+        return std::unexpected(tooLarge({}, QStringLiteral("unpacked"), kMaxContentBytes));
     }
     RecordReader reader(static_cast<int>(version));
     const auto done =
         inflateInChunks(bytes.mid(kStreamOffset), static_cast<qint64>(length),
                         [&](const char *piece, qsizetype size) { return reader.take(piece, size); });
     if (!done) {
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     }
     if (!reader.isComplete() || reader.hash() != bytes.mid(kHashOffset, kStreamOffset - kHashOffset)) {
         return failure(ErrorCode::Malformed, QStringLiteral("checksum"));

@@ -22,6 +22,7 @@ namespace {
 
 // A report embeds its case packed to a tenth of its size; base64 adds a third.
 constexpr qint64 kMaxCaseFileBytes = qint64(256) * 1024 * 1024;
+constexpr qint64 kMaxDamagedFileBytes = qint64(1024) * 1024 * 1024;
 constexpr int kPeekedBytes = 1024;
 constexpr qint64 kSearchedBytes = 1024 * 1024;
 
@@ -31,13 +32,13 @@ Result<QByteArray> decoded(const QByteArray &base64)
     return bytes ? Result<QByteArray>(*bytes) : failure(ErrorCode::Malformed, QStringLiteral("base64"));
 }
 
-tl::unexpected<Error> cutOff()
+std::unexpected<Error> cutOff()
 {
     return failure(ErrorCode::Malformed, QStringLiteral("truncated"),
                    {{QStringLiteral("bound"), QStringLiteral("cut")}});
 }
 
-tl::unexpected<Error> reportWithoutCase()
+std::unexpected<Error> reportWithoutCase()
 {
     return failure(ErrorCode::NotAGordianFile, {}, {{QStringLiteral("bound"), QStringLiteral("caseless")}});
 }
@@ -61,7 +62,7 @@ Result<Case> fromHtml(const QByteArray &page)
     QByteArray base64 = page.mid(start + 1, end - start - 1);
     base64.replace('\n', "").replace('\r', "");
     const auto packed = decoded(base64);
-    return packed ? unpackCase(*packed) : tl::unexpected(packed.error());
+    return packed ? unpackCase(*packed) : std::unexpected(packed.error());
 }
 
 Result<Case> fromJson(const QByteArray &text)
@@ -73,7 +74,7 @@ Result<Case> fromJson(const QByteArray &text)
 Result<Case> fromDatabase(const QString &path)
 {
     const auto database = CaseDatabase::open(path, CaseDatabase::Mode::ReadOnly);
-    return database ? readCase(**database) : tl::unexpected(database.error());
+    return database ? readCase(**database) : std::unexpected(database.error());
 }
 
 /// A process still writing the case replaces the file periodically; one opened at that moment no longer
@@ -131,6 +132,13 @@ bool isTruncatedDatabase(const QString &path)
     return file.size() < pages * (pageSize == 1 ? 65536 : pageSize);
 }
 
+/// SQLite reports a damaged header as another kind of file, or as a feature that it lacks.
+bool isDamage(const QString &path, const Error &error)
+{
+    return QList{ErrorCode::Malformed, ErrorCode::NotAGordianFile, ErrorCode::Internal}.contains(error.code)
+        && CaseDatabase::isCaseFile(path) && !CaseDatabase::isForeignSchema(path, error);
+}
+
 Result<Case> fromFile(QFile &file)
 {
     const QByteArray start = file.peek(kPeekedBytes);
@@ -145,10 +153,10 @@ Result<Case> fromFile(QFile &file)
                                               : failure(ErrorCode::NotAGordianFile);
     }
     if (file.size() > kMaxCaseFileBytes) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxCaseFileBytes));
+        return std::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxCaseFileBytes));
     }
     const auto text = readAtMost(file, kMaxCaseFileBytes);
-    return text ? isJson ? fromJson(*text) : fromHtml(*text) : tl::unexpected(text.error());
+    return text ? isJson ? fromJson(*text) : fromHtml(*text) : std::unexpected(text.error());
 }
 
 } // namespace
@@ -168,13 +176,13 @@ Result<Case> CaseStore::read(const QString &path)
         auto closed =
             failure(ErrorCode::FileNotReadable, file.errorString(), {{QStringLiteral("path"), path}});
         if (QFileInfo(path).isDir()) {
-            closed.value().context.insert(QStringLiteral("bound"), QStringLiteral("directory"));
+            closed.error().context.insert(QStringLiteral("bound"), QStringLiteral("directory"));
         }
         return closed;
     }
     Result<Case> read;
     // https://www.sqlite.org/fileformat2.html#magic_header_string
-    if (file.peek(16) == QByteArray("SQLite format 3", 16)) {
+    if (file.peek(16) == QByteArray("SQLite format 3", 16) || CaseDatabase::isCaseFile(path)) {
         file.close();
         if (QFileInfo(path + QStringLiteral("-wal")).size() > 0) {
             // Checkpoints the WAL of a killed process; a live one holds the lock.
@@ -183,6 +191,8 @@ Result<Case> CaseStore::read(const QString &path)
         read = fromLiveDatabase(path);
         if (!read && read.error().code != ErrorCode::NotAGordianFile && isTruncatedDatabase(path)) {
             read = cutOff();
+        } else if (!read && isDamage(path, read.error()) && file.open(QIODevice::ReadOnly)) {
+            read = readAtMost(file, kMaxDamagedFileBytes).and_then(readDamagedCase);
         }
     } else {
         read = fromFile(file);

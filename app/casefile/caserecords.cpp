@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/caserecords.h"
 
-#include "casefile/codenames.h"
+#include "casefile/recordjson.h"
 #include "casefile/snapshotrecords.h"
 #include "core/json.h"
 #include "core/privatefile.h"
@@ -10,109 +10,114 @@
 #include "guard/secretfilter.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace gordian {
 
+template <>
+inline constexpr auto kFields<Endpoint> = recordfields::all(fieldOf("user", &Endpoint::user),
+                                                            fieldOf("host", &Endpoint::host),
+                                                            fieldOf("port", &Endpoint::port));
+
+template <>
+inline constexpr auto kFields<HostKey> = recordfields::all(fieldOf("type", &HostKey::type),
+                                                           fieldOf("sha256", &HostKey::sha256),
+                                                           fieldOf("blob", &HostKey::blob));
+
+template <>
+inline constexpr auto kFields<ConnectFailure> = recordfields::all(
+    fieldOf("layer", &ConnectFailure::layer), fieldOf("hop", &ConnectFailure::hop),
+    fieldOf("detail", &ConnectFailure::detail), fieldOf("ours", &ConnectFailure::ours),
+    fieldOf("theirs", &ConnectFailure::theirs), fieldOf("methods", &ConnectFailure::methods),
+    fieldOf("tried", &ConnectFailure::tried), fieldOf("offered", &ConnectFailure::offered),
+    fieldOf("known", &ConnectFailure::known), fieldOf("knownHostsFile", &ConnectFailure::knownHostsFile),
+    fieldOf("knownHostsLine", &ConnectFailure::knownHostsLine),
+    fieldOf("milliseconds", &ConnectFailure::milliseconds));
+
+template <>
+inline constexpr auto kFields<ConnectionInfo> = recordfields::all(
+    fieldOf("serverBanner", &ConnectionInfo::serverBanner), fieldOf("cipher", &ConnectionInfo::cipher),
+    fieldOf("hostKeySha256", &ConnectionInfo::hostKeySha256),
+    fieldOf("authMethod", &ConnectionInfo::authMethod),
+    fieldOf("connectMilliseconds", &ConnectionInfo::connectMilliseconds),
+    fieldOf("roundTripMilliseconds", &ConnectionInfo::roundTripMilliseconds),
+    fieldOf<FieldForm::Omitted>("place", &ConnectionInfo::place));
+
+template <>
+inline constexpr auto kFields<ApiSource> = recordfields::all(fieldOf("context", &ApiSource::context),
+                                                             fieldOf("kubeconfig", &ApiSource::kubeconfig),
+                                                             fieldOf("focus", &ApiSource::focus));
+
+template <>
+inline constexpr auto kFields<Node> = recordfields::all(
+    fieldOf("id", &Node::id), fieldOf("name", &Node::name), fieldOf("via", &Node::via),
+    fieldOf("endpoint", &Node::endpoint), fieldOf("jumps", &Node::jumps),
+    fieldOf("identityFile", &Node::identityFile), fieldOf<FieldForm::IfSet>("sshOptions", &Node::sshOptions),
+    fieldOf<FieldForm::IfSet>("sshConfigFile", &Node::sshConfigFile),
+    fieldOf<FieldForm::Omitted>("approvedCommand", &Node::approvedCommand),
+    fieldOf<FieldForm::IfSet>("blockedBy", &Node::blockedBy), fieldOf("role", &Node::role),
+    fieldOf("origin", &Node::origin));
+
+// nodeToJson() writes the omitted members, in groups that are present or absent together.
+template <>
+inline constexpr auto kFields<NodeRecord> = recordfields::all(
+    fieldOf<FieldForm::Flat>("node", &NodeRecord::node), fieldOf("state", &NodeRecord::state),
+    fieldOf<FieldForm::IfSet>("failure", &NodeRecord::failure),
+    fieldOf("connection", &NodeRecord::connection), fieldOf("privilege", &NodeRecord::privilege),
+    fieldOf("account", &NodeRecord::account),
+    fieldOf<FieldForm::IfSet>("distribution", &NodeRecord::distribution),
+    fieldOf<FieldForm::Omitted>("clockOffsetMs", &NodeRecord::clockOffsetMs),
+    fieldOf<FieldForm::Omitted>("clockUncertaintyMs", &NodeRecord::clockUncertaintyMs),
+    fieldOf<FieldForm::Omitted>("change", &NodeRecord::change),
+    fieldOf<FieldForm::Omitted>("isChangeTarget", &NodeRecord::isChangeTarget),
+    fieldOf<FieldForm::IfSet>("api", &NodeRecord::api));
+
+template <>
+inline constexpr auto kFields<Section> = recordfields::all(fieldOf("name", &Section::name),
+                                                           fieldOf("offset", &Section::offset),
+                                                           fieldOf("length", &Section::length));
+
+template <>
+inline constexpr auto kFields<Omission> = recordfields::all(fieldOf("kind", &Omission::kind),
+                                                            fieldOf("what", &Omission::what));
+
+template <>
+inline constexpr auto kFields<Artifact> = recordfields::all(
+    fieldOf("node", &Artifact::node), fieldOf("probe", &Artifact::probe),
+    fieldOf("command", &Artifact::command), fieldOf("state", &Artifact::state),
+    fieldOf("note", &Artifact::note), fieldOf("exitCode", &Artifact::exitCode),
+    fieldOf("milliseconds", &Artifact::milliseconds), fieldOf("collectedAt", &Artifact::collectedAt),
+    fieldOf<FieldForm::Omitted>("output", &Artifact::output),
+    fieldOf<FieldForm::Omitted>("errors", &Artifact::errors), fieldOf("outputBytes", &Artifact::outputBytes),
+    fieldOf("truncated", &Artifact::truncated), fieldOf("sections", &Artifact::sections),
+    fieldOf<FieldForm::IfSet>("omissions", &Artifact::omissions),
+    fieldOf<FieldForm::Omitted>("derivations", &Artifact::derivations));
+
+template <>
+inline constexpr auto kFields<RunEntry> = recordfields::all(fieldOf("at", &RunEntry::at),
+                                                            fieldOf("node", &RunEntry::node),
+                                                            fieldOf("what", &RunEntry::what),
+                                                            fieldOf("outcome", &RunEntry::outcome));
+
+template <>
+inline constexpr auto kFields<CaseDamage> = recordfields::all(
+    fieldOf("header", &CaseDamage::lostHeader), fieldOf("outputs", &CaseDamage::lostOutputs),
+    fieldOf("records", &CaseDamage::lostRecords), fieldOf("logEntries", &CaseDamage::lostLogEntries),
+    fieldOf<FieldForm::Omitted>("isInFile", &CaseDamage::isInFile));
+
 namespace {
 
-QString timestampText(const QDateTime &timePoint)
-{
-    return timePoint.isValid() ? timePoint.toUTC().toString(Qt::ISODateWithMs) : QString();
-}
-
-QDateTime timePoint(const Json &json, const char *key)
-{
-    return QDateTime::fromString(textAt(json, key), Qt::ISODateWithMs).toUTC();
-}
-
-/// A code from a later version reads as `fallback`, so the case still loads.
-template <typename Code> Code code(const Json &json, const char *key, Code fallback)
-{
-    return codeFromName<Code>(textAt(json, key)).value_or(fallback);
-}
-
-Json endpointToJson(const Endpoint &endpoint)
-{
-    return {{"user", endpoint.user}, {"host", endpoint.host}, {"port", endpoint.port}};
-}
-
-Endpoint endpointFromJson(const Json &json)
-{
-    return {textAt(json, "user"), textAt(json, "host"), integerAt<quint16>(json, "port")};
-}
-
-Json keyToJson(const HostKey &key)
-{
-    return {{"type", key.type}, {"sha256", key.sha256}, {"blob", QString::fromLatin1(key.blob.toBase64())}};
-}
-
-HostKey keyFromJson(const Json &json)
-{
-    return {textAt(json, "type"), textAt(json, "sha256"),
-            QByteArray::fromBase64(textAt(json, "blob").toLatin1())};
-}
-
-Json failureToJson(const ConnectFailure &f)
-{
-    return {{"layer", codeName(f.layer)},
-            {"hop", endpointToJson(f.hop)},
-            {"detail", storedDetail(f)},
-            {"ours", f.ours},
-            {"theirs", f.theirs},
-            {"methods", f.methods},
-            {"tried", f.tried},
-            {"offered", keyToJson(f.offered)},
-            {"known", keyToJson(f.known)},
-            {"knownHostsFile", f.knownHostsFile},
-            {"knownHostsLine", f.knownHostsLine},
-            {"milliseconds", f.milliseconds}};
-}
-
-ConnectFailure failureFromJson(const Json &json)
-{
-    ConnectFailure f = failureOf(code(json, "layer", ConnectLayer::Internal), textAt(json, "detail"));
-    f.hop = endpointFromJson(valueAt(json, "hop"));
-    f.ours = textsAt(json, "ours");
-    f.theirs = textsAt(json, "theirs");
-    f.methods = textsAt(json, "methods");
-    f.tried = textsAt(json, "tried");
-    f.offered = keyFromJson(valueAt(json, "offered"));
-    f.known = keyFromJson(valueAt(json, "known"));
-    f.knownHostsFile = textAt(json, "knownHostsFile");
-    f.knownHostsLine = integerAt(json, "knownHostsLine");
-    f.milliseconds = integerAt(json, "milliseconds");
-    return f;
-}
-
-Json connectionToJson(const ConnectionInfo &c)
-{
-    return {{"serverBanner", c.serverBanner},
-            {"cipher", c.cipher},
-            {"hostKeySha256", c.hostKeySha256},
-            {"authMethod", c.authMethod},
-            {"connectMilliseconds", c.connectMilliseconds},
-            {"roundTripMilliseconds", c.roundTripMilliseconds}};
-}
-
-ConnectionInfo connectionFromJson(const Json &json)
-{
-    return {textAt(json, "serverBanner"),           textAt(json, "cipher"),
-            textAt(json, "hostKeySha256"),          textAt(json, "authMethod"),
-            integerAt(json, "connectMilliseconds"), integerAt(json, "roundTripMilliseconds")};
-}
-
-Result<QVector<Section>> sectionsFromJson(const Json::array_t &array, qsizetype size)
+/// Also shortens their names.
+Result<void> checkSections(QVector<Section> &sections, qsizetype size)
 {
     constexpr qsizetype kMaxSections = 100'000;
-    if (std::ssize(array) > kMaxSections) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxSections));
+    if (sections.size() > kMaxSections) {
+        return std::unexpected(tooLarge({}, QStringLiteral("records"), kMaxSections));
     }
     constexpr qsizetype kMaxSectionNameLength = 4096; // PATH_MAX
-    QVector<Section> sections;
     qsizetype covered = 0;
-    for (const Json &json : array) {
-        const Section part{textAt(json, "name").left(kMaxSectionNameLength),
-                           integerAt<qsizetype>(json, "offset"), integerAt<qsizetype>(json, "length")};
+    for (Section &part : sections) {
+        part.name = part.name.left(kMaxSectionNameLength);
         if (part.offset < 0 || part.length < 0 || part.offset > size || part.length > size - part.offset) {
             return failure(ErrorCode::Malformed, QStringLiteral("section outside its output"));
         }
@@ -120,9 +125,8 @@ Result<QVector<Section>> sectionsFromJson(const Json::array_t &array, qsizetype 
         if (covered > size) { // each section is parsed, so overlaps would multiply the output
             return failure(ErrorCode::Malformed, QStringLiteral("overlapping sections"));
         }
-        sections.append(part);
     }
-    return sections;
+    return {};
 }
 
 } // namespace
@@ -138,13 +142,16 @@ Json headerToJson(const Case &head)
 {
     Json json{{"id", head.id},
               {"title", head.title},
-              {"createdAt", timestampText(head.createdAt)},
+              {"createdAt", JsonOf<QDateTime>::write(head.createdAt)},
               {"gordianVersion", head.gordianVersion}};
     if (head.unfinished) {
         json["unfinished"] = true;
     }
     if (!head.notes.isEmpty()) {
         json["notes"] = head.notes;
+    }
+    if (head.damage) {
+        json["damage"] = JsonOf<CaseDamage>::write(*head.damage);
     }
     if (head.baseline != Baseline()) {
         // A case that cannot be read again would be worse than one without its baseline.
@@ -159,52 +166,29 @@ void headerFromJson(const Json &json, Case &head)
 {
     head.id = textAt(json, "id");
     head.title = textAt(json, "title");
-    head.createdAt = timePoint(json, "createdAt");
+    head.createdAt = JsonOf<QDateTime>::read(valueAt(json, "createdAt"));
     head.gordianVersion = textAt(json, "gordianVersion");
     head.unfinished = isTrueAt(json, "unfinished");
-    head.notes = withoutSecrets(textAt(json, "notes"));
+    head.notes = textAt(json, "notes");
+    if (const Json &damage = valueAt(json, "damage"); damage.is_object()) {
+        head.damage = JsonOf<CaseDamage>::read(damage);
+    }
     head.baseline = baselineFromJson(valueAt(json, "baseline"));
 }
 
 Json nodeToJson(const NodeRecord &record)
 {
-    Json json{{"id", record.node.id},
-              {"name", record.node.name},
-              {"via", codeName(record.node.via)},
-              {"endpoint", endpointToJson(record.node.endpoint)},
-              {"jumps", jsonArray(record.node.jumps, endpointToJson)},
-              {"identityFile", record.node.identityFile},
-              {"role", codeName(record.node.role)},
-              {"origin", codeName(record.node.origin)},
-              {"state", codeName(record.state)},
-              {"connection", connectionToJson(record.connection)},
-              {"privilege", codeName(record.privilege)},
-              {"account", record.account}};
-    if (!record.distribution.isEmpty()) {
-        json["distribution"] = record.distribution;
-    }
-    if (!record.node.blockedBy.isEmpty()) {
-        json["blockedBy"] = record.node.blockedBy;
-    }
+    Json json = JsonOf<NodeRecord>::write(record);
     if (!record.node.sshOptions.isEmpty()) {
-        const QString lines = withoutSecrets(record.node.sshOptions.join(u'\n'));
-        json["sshOptions"] = lines.split(u'\n');
-    }
-    if (!record.node.sshConfigFile.isEmpty()) {
-        json["sshConfigFile"] = record.node.sshConfigFile;
+        json["sshOptions"] = withoutSecrets(record.node.sshOptions.join(u'\n')).split(u'\n');
     }
     if (record.failure) {
-        json["failure"] = failureToJson(*record.failure);
+        json["failure"]["detail"] = storedDetail(*record.failure);
     }
     if (record.change.isValid()) {
         json["change"] = record.change.kind;
         json["changeVersion"] = record.change.version;
         json["isChangeTarget"] = record.isChangeTarget;
-    }
-    if (record.api) {
-        json["api"] = {{"context", record.api->context},
-                       {"kubeconfig", record.api->kubeconfig},
-                       {"focus", record.api->focus}};
     }
     if (record.clockOffsetMs) {
         json["clockOffsetMs"] = *record.clockOffsetMs;
@@ -216,35 +200,15 @@ Json nodeToJson(const NodeRecord &record)
 Result<NodeRecord> nodeFromJson(const Json &json)
 {
     NodeRecord record;
-    record.node.id = textAt(json, "id");
+    record.node.via = Via::Offline;
+    record.node.origin = NodeOrigin::Recorded;
+    record.state = ConnectState::Closed;
+    readJsonInto(json, record);
     if (record.node.id.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("node without an id"));
     }
-    record.node.name = textAt(json, "name");
-    record.node.via = code(json, "via", Via::Offline);
-    record.node.endpoint = endpointFromJson(valueAt(json, "endpoint"));
-    for (const Json &hop : itemsAt(json, "jumps")) {
-        record.node.jumps.append(endpointFromJson(hop));
-    }
-    record.node.identityFile = textAt(json, "identityFile");
-    record.node.sshOptions = textsAt(json, "sshOptions");
-    record.node.sshConfigFile = textAt(json, "sshConfigFile");
-    record.node.blockedBy = textAt(json, "blockedBy");
-    record.node.role = code(json, "role", NodeRole::Unknown);
-    record.node.origin = code(json, "origin", NodeOrigin::Recorded);
-    record.state = code(json, "state", ConnectState::Closed);
-    record.connection = connectionFromJson(valueAt(json, "connection"));
-    record.privilege = code(json, "privilege", Privilege::None);
-    record.account = textAt(json, "account");
-    record.distribution = textAt(json, "distribution");
     record.change = {textAt(json, "change"), textAt(json, "changeVersion")};
     record.isChangeTarget = isTrueAt(json, "isChangeTarget");
-    if (json.contains("failure")) {
-        record.failure = failureFromJson(valueAt(json, "failure"));
-    }
-    if (const Json &api = valueAt(json, "api"); api.is_object()) {
-        record.api = {textAt(api, "context"), textAt(api, "kubeconfig"), textAt(api, "focus")};
-    }
     if (json.contains("clockOffsetMs")) {
         record.clockOffsetMs = integerAt<qint64>(json, "clockOffsetMs");
         record.clockUncertaintyMs = integerAt(json, "clockUncertaintyMs");
@@ -254,25 +218,9 @@ Result<NodeRecord> nodeFromJson(const Json &json)
 
 Json artifactToJson(const Artifact &artifact)
 {
-    const auto section = [](const Section &part) {
-        return Json{{"name", part.name}, {"offset", part.offset}, {"length", part.length}};
-    };
-    Json json{
-        {"node", artifact.node},
-        {"probe", artifact.probe},
-        {"command", artifact.command},
-        {"state", codeName(artifact.state)},
-        {"note", artifact.note},
-        {"exitCode", artifact.exitCode},
-        {"milliseconds", artifact.milliseconds},
-        {"collectedAt", timestampText(artifact.collectedAt)},
-        {"outputBytes",
-         artifact.outputBytes < 0 ? -1 : std::max<qint64>(artifact.outputBytes, artifact.output.size())},
-        {"truncated", artifact.truncated},
-        {"sections", jsonArray(artifact.sections, section)}};
-    for (const Omission &omission : artifact.omissions) {
-        json["omissions"].push_back({{"kind", codeName(omission.kind)}, {"what", omission.what}});
-    }
+    Json json = JsonOf<Artifact>::write(artifact);
+    json["outputBytes"] =
+        artifact.outputBytes < 0 ? -1 : std::max<qint64>(artifact.outputBytes, artifact.output.size());
     return json;
 }
 
@@ -283,33 +231,31 @@ qint64 declaredBytes(const Json &artifact)
 
 Result<Artifact> artifactFromJson(const Json &json, const QByteArray &output, const QByteArray &errors)
 {
-    Artifact artifact;
-    artifact.node = textAt(json, "node");
-    artifact.probe = textAt(json, "probe");
+    Artifact artifact = JsonOf<Artifact>::read(json);
     if (artifact.node.isEmpty() || artifact.probe.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("artifact without node or probe"));
     }
-    artifact.command = textAt(json, "command");
-    artifact.state = code(json, "state", ArtifactState::NotCollected);
-    artifact.note = textAt(json, "note");
-    artifact.exitCode = integerAt(json, "exitCode");
-    artifact.milliseconds = integerAt<qint64>(json, "milliseconds");
-    artifact.collectedAt = timePoint(json, "collectedAt");
     artifact.output = output;
     artifact.errors = errors;
     artifact.outputBytes = declaredBytes(json);
     if (artifact.outputBytes >= 0 && artifact.outputBytes < output.size()) {
         return failure(ErrorCode::Malformed, QStringLiteral("output over its declared size"));
     }
-    artifact.truncated = isTrueAt(json, "truncated");
-    for (const Json &omission : itemsAt(json, "omissions")) {
-        artifact.addOmission(code(omission, "kind", Omission::Kind::Failure), textAt(omission, "what"));
+    const QVector<Omission> unbounded = std::exchange(artifact.omissions, {});
+    for (const Omission &omission : unbounded) {
+        artifact.addOmission(omission.kind, omission.what);
     }
-    auto sections = sectionsFromJson(itemsAt(json, "sections"), output.size());
-    if (!sections) {
-        return tl::unexpected(sections.error());
+    // Read as 0, a damaged length would make a file look empty.
+    const auto isMeasured = [](const Json &section) {
+        return valueAt(section, "offset").is_number_integer()
+            && valueAt(section, "length").is_number_integer();
+    };
+    if (!std::ranges::all_of(itemsAt(json, "sections"), isMeasured)) {
+        return failure(ErrorCode::Malformed, QStringLiteral("section without its bounds"));
     }
-    artifact.sections = *std::move(sections);
+    if (const auto checked = checkSections(artifact.sections, output.size()); !checked) {
+        return std::unexpected(checked.error());
+    }
     return withoutSecrets(artifact); // the writer is unknown
 }
 
@@ -323,15 +269,12 @@ Result<Artifact> artifactWithoutOutput(Json json)
 
 Json runToJson(const RunEntry &entry)
 {
-    return {{"at", timestampText(entry.at)},
-            {"node", entry.node},
-            {"what", entry.what},
-            {"outcome", entry.outcome}};
+    return JsonOf<RunEntry>::write(entry);
 }
 
 RunEntry runFromJson(const Json &json)
 {
-    return {timePoint(json, "at"), textAt(json, "node"), textAt(json, "what"), textAt(json, "outcome")};
+    return JsonOf<RunEntry>::read(json);
 }
 
 } // namespace gordian

@@ -11,12 +11,18 @@
 #include "casefile/log.h"
 #include "casefile/migration.h"
 #include "core/json.h"
+#include "core/lists.h"
 
 #include <QCoreApplication>
+#include <QCryptographicHash>
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
+#include <QSet>
 
+#include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace gordian {
 
@@ -27,7 +33,7 @@ constexpr int kCompressionLevel = 1;
 
 Result<void> done(const Result<QSqlQuery> &query)
 {
-    return query ? Result<void>() : tl::unexpected(query.error());
+    return query ? Result<void>() : std::unexpected(query.error());
 }
 
 Result<void> insertArtifact(CaseDatabase &database, const Artifact &artifact)
@@ -84,7 +90,7 @@ Result<void> updateCaseHeader(CaseDatabase &database, const std::function<void(C
 {
     auto head = readHead(database);
     if (!head) {
-        return tl::unexpected(head.error());
+        return std::unexpected(head.error());
     }
     change(*head);
     return done(database.run(QStringLiteral("UPDATE head SET json = ?"), {compactJson(headerToJson(*head))}));
@@ -111,7 +117,7 @@ Result<void> checkWritableCase(const QString &path)
         return failure(ErrorCode::FileNotWritable, path, {{QStringLiteral("path"), path}});
     }
     const auto opened = CaseDatabase::open(path, CaseDatabase::Mode::ReadOnly);
-    return opened ? Result<void>() : tl::unexpected(opened.error());
+    return opened ? Result<void>() : std::unexpected(opened.error());
 }
 
 /// The name is ours alone, so an existing file is a useless leftover from a killed process.
@@ -121,7 +127,7 @@ Result<QString> createSiblingFile(const QString &path)
     QFile::remove(beside);
     removeLogs(beside);
     const auto result = makePrivateFile(beside);
-    return result ? Result<QString>(beside) : tl::unexpected(result.error());
+    return result ? Result<QString>(beside) : std::unexpected(result.error());
 }
 
 /// Replaces `path` once `write` has filled a file next to it.
@@ -139,16 +145,7 @@ Result<void> replace(const QString &path, const std::function<Result<void>(const
     }
     Error error = done.error();
     error.context.insert(QStringLiteral("path"), path);
-    return tl::unexpected(error);
-}
-
-/// Checks the first bytes: opening it as a database would modify files next to it.
-bool isCaseFile(const QString &path)
-{
-    QFile file(path);
-    const QByteArray start =
-        file.open(QIODevice::ReadOnly) ? file.read(CaseDatabase::kDbHeaderBytes) : QByteArray();
-    return CaseDatabase::hasCaseHeader(start);
+    return std::unexpected(error);
 }
 
 /// Resolves links: a rename would replace the link.
@@ -167,14 +164,46 @@ Result<std::unique_ptr<CaseDatabase>> writeFull(const QString &path, const Case 
     (*database)->begin();
     const auto inserted = insertAll(**database, initial);
     const auto written = inserted ? (*database)->commit() : (*database)->rollBack(inserted.error());
-    return written ? std::move(database) : tl::unexpected(written.error());
+    return written ? std::move(database) : std::unexpected(written.error());
 }
 
-/// An unreadable case, e.g. from a later version, may hold evidence.
-bool mayContainEvidence(const QString &path)
+/// Whether each record of `part` is in `whole`, unchanged.
+template <typename Records, typename Serialize>
+bool includesRecords(const Records &whole, const Records &part, const Serialize &serialize)
 {
-    const auto there = CaseStore::read(path);
-    return there ? containsEvidence(*there) : QFileInfo(path).size() > 0;
+    const QByteArrayList all = mapped(whole, serialize);
+    const QSet<QByteArray> known(all.cbegin(), all.cend());
+    return std::ranges::all_of(part, [&](const auto &each) { return known.contains(serialize(each)); });
+}
+
+/// The ID does not tell: two copies of a case may have grown apart.
+bool includesCase(const Case &whole, const Case &part)
+{
+    const auto ofArtifact = [](const Artifact &each) {
+        return QCryptographicHash::hash(compactJson(artifactToJson(each)) + each.output + each.errors,
+                                        QCryptographicHash::Sha256);
+    };
+    return whole.notes.contains(part.notes) && (!part.baseline.exists() || whole.baseline == part.baseline)
+        && includesRecords(whole.nodes, part.nodes,
+                           [](const NodeRecord &each) { return compactJson(nodeToJson(each)); })
+        && includesRecords(whole.runs, part.runs,
+                           [](const RunEntry &each) { return compactJson(runToJson(each)); })
+        && includesRecords(whole.fixRuns, part.fixRuns,
+                           [](const FixRunRecord &each) { return compactJson(fixRunToJson(each)); })
+        && includesRecords(whole.artifacts, part.artifacts, ofArtifact);
+}
+
+/// With the WAL of a killed process, which has its latest records.
+Result<QString> keepCaseFile(const QString &path)
+{
+    const QString wal = QStringLiteral("-wal");
+    return keepBeside(path).and_then([&](const QString &kept) -> Result<QString> {
+        if (QFile log(path + wal); log.size() > 0 && !log.copy(kept + wal)) {
+            QFile::remove(kept);
+            return failure(ErrorCode::FileNotWritable, log.errorString(), {{QStringLiteral("path"), kept}});
+        }
+        return kept;
+    });
 }
 
 } // namespace
@@ -190,10 +219,14 @@ struct CaseStore::Private {
     Result<void> write(const std::function<Result<void>(CaseDatabase &)> &work);
     /// Same, for data worth replacing an earlier case.
     Result<void> writeEvidence(const std::function<Result<void>(CaseDatabase &)> &work);
-    Result<void> replaceCaseFile();
+    /// Replaces the file, and keeps it first if `mustKeep`.
+    Result<void> replaceWith(const std::function<Result<void>(const QString &)> &writeTo);
 
     QString path;
     CaseLock lock;
+    OverwritePolicy replacing = OverwritePolicy::GordianFilesOnly;
+    bool mustKeep = false; ///< the file has something that this case lacks
+    QString keptFile;
     std::unique_ptr<CaseDatabase> database;
     bool needsCheckpoint = false; ///< the WAL has data that the main file lacks
     bool isMemoryOnly = false; ///< in memory only: `path` holds an earlier case
@@ -205,7 +238,7 @@ Result<void> CaseStore::Private::connect()
     removeJournal(path);
     auto opened = CaseDatabase::open(path, CaseDatabase::Mode::ReadWrite);
     if (!opened) {
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     }
     database = *std::move(opened);
     return {};
@@ -223,15 +256,26 @@ Result<void> CaseStore::Private::write(const std::function<Result<void>(CaseData
 Result<void> CaseStore::Private::writeEvidence(const std::function<Result<void>(CaseDatabase &)> &work)
 {
     const auto written = write(work);
-    return written && isMemoryOnly ? replaceCaseFile() : written;
+    return written && isMemoryOnly
+        ? replaceWith([&](const QString &beside) { return database->copyTo(beside); })
+        : written;
 }
 
-Result<void> CaseStore::Private::replaceCaseFile()
+Result<void> CaseStore::Private::replaceWith(const std::function<Result<void>(const QString &)> &writeTo)
 {
     const auto taken = replace(path, [&](const QString &beside) {
-        const auto copied = database->copyTo(beside);
-        removeLogs(copied ? path : beside); // the old case's WAL would be applied to this one
-        return copied;
+        const auto ready = writeTo(beside).and_then([&] {
+            return mustKeep ? keepCaseFile(path).transform([&](const QString &kept) { keptFile = kept; })
+                            : Result<void>();
+        });
+        if (ready) {
+            mustKeep = false;
+        }
+        if (ready && !isMemoryOnly) {
+            database.reset();
+        }
+        removeLogs(ready ? path : beside); // the old case's WAL would be applied to this one
+        return ready;
     });
     if (!taken) {
         return taken;
@@ -254,6 +298,14 @@ CaseStore::~CaseStore()
 Result<std::unique_ptr<CaseStore>> CaseStore::create(const QString &path, const Case &initial,
                                                      OverwritePolicy replacing)
 {
+    auto store = reserve(path, replacing);
+    const auto filled = store ? (*store)->fill(initial) : Result<void>();
+    return filled ? std::move(store) : std::unexpected(filled.error());
+}
+
+Result<std::unique_ptr<CaseStore>> CaseStore::reserve(const QString &path, OverwritePolicy replacing,
+                                                      std::chrono::milliseconds patience)
+{
     qCInfo(casefileLog, "new case file %s", qUtf8Printable(path));
     if (isOwnedByOtherUser(path)) {
         return failure(ErrorCode::UnrelatedFile, path, {{QStringLiteral("path"), path}});
@@ -265,32 +317,59 @@ Result<std::unique_ptr<CaseStore>> CaseStore::create(const QString &path, const 
     }
     std::unique_ptr<CaseStore> store(new CaseStore);
     store->d->path = placeOf(path);
+    store->d->replacing = replacing;
     auto lock = acquireLockFor(store->d->path);
+    for (const QDeadlineTimer deadline(patience);
+         !lock && lock.error().code == ErrorCode::InUse && !deadline.hasExpired();
+         lock = acquireLockFor(store->d->path)) {
+        QThread::msleep(50);
+    }
     if (!lock) {
-        return tl::unexpected(lock.error());
+        return std::unexpected(lock.error());
     }
     store->d->lock = *std::move(lock);
-    if (replacing == OverwritePolicy::GordianFilesOnly && there.size() > 0 && !isCaseFile(path)) {
+    if (replacing == OverwritePolicy::GordianFilesOnly && there.size() > 0
+        && !CaseDatabase::isCaseFile(path)) {
         return failure(ErrorCode::UnrelatedFile, path, {{QStringLiteral("path"), path}});
     }
-    if (replacing == OverwritePolicy::GordianFilesOnly && !containsEvidence(initial)
-        && mayContainEvidence(path)) {
-        auto held = writeFull(CaseDatabase::inMemory(), initial);
-        if (!held) {
-            return tl::unexpected(held.error());
-        }
-        store->d->database = *std::move(held);
-        store->d->isMemoryOnly = true;
-        return store;
+    return store;
+}
+
+Result<void> CaseStore::fill(const Case &whole, Origin origin)
+{
+    const bool isEmpty = QFileInfo(d->path).size() == 0;
+    // Reading the file beside an open connection would release SQLite's locks.
+    const auto there = isEmpty ? Case() : d->database && !d->isMemoryOnly ? load() : read(d->path);
+    // One that cannot be read in full, such as that of a later version, may hold anything.
+    const bool isKnown = there && !there->damage.value_or(CaseDamage()).isInFile;
+    d->mustKeep =
+        !isKnown || !((origin == Origin::ThisFile && there->id == whole.id) || includesCase(whole, *there));
+    if (d->replacing == OverwritePolicy::GordianFilesOnly && d->mustKeep && !containsEvidence(whole)
+        && (!isKnown || containsEvidence(*there))) {
+        return writeFull(CaseDatabase::inMemory(), whole)
+            .transform([&](std::unique_ptr<CaseDatabase> &&held) {
+                d->database = std::move(held);
+                d->isMemoryOnly = true;
+            });
     }
-    const auto result = replace(store->d->path, [&](const QString &beside) -> Result<void> {
-        // A WAL left by a killed process would be applied to the new file.
-        const auto written = writeFull(beside, initial);
-        removeLogs(written ? store->d->path : beside);
-        return written ? Result<void>() : tl::unexpected(written.error());
+    return d->replaceWith([&](const QString &beside) {
+        return writeFull(beside, whole).transform([](const std::unique_ptr<CaseDatabase> &) {});
     });
-    const auto opened = result.and_then([&] { return store->d->connect(); });
-    return opened ? Result<std::unique_ptr<CaseStore>>(std::move(store)) : tl::unexpected(opened.error());
+}
+
+Result<void> CaseStore::keepCopy()
+{
+    return gather().and_then([&] {
+        if (!d->isMemoryOnly) {
+            d->database.reset(); // closing another descriptor of the file would release SQLite's locks
+        }
+        return keepCaseFile(d->path).transform([&](const QString &kept) { d->keptFile = kept; });
+    });
+}
+
+QString CaseStore::takeKeptFile()
+{
+    return std::exchange(d->keptFile, {});
 }
 
 Result<std::unique_ptr<CaseStore>> CaseStore::open(const QString &path)
@@ -299,14 +378,14 @@ Result<std::unique_ptr<CaseStore>> CaseStore::open(const QString &path)
     if (!QFile::exists(path)) {
         return failure(ErrorCode::FileNotFound, path, {{QStringLiteral("path"), path}});
     }
-    if (!isCaseFile(path)) {
+    if (!CaseDatabase::isCaseFile(path)) {
         return failure(ErrorCode::NotAGordianFile, path, {{QStringLiteral("path"), path}});
     }
     std::unique_ptr<CaseStore> store(new CaseStore);
     store->d->path = placeOf(path);
     auto lock = acquireLockFor(store->d->path);
     if (!lock) {
-        return tl::unexpected(lock.error());
+        return std::unexpected(lock.error());
     }
     store->d->lock = *std::move(lock);
     removeJournal(store->d->path);
@@ -315,7 +394,7 @@ Result<std::unique_ptr<CaseStore>> CaseStore::open(const QString &path)
     const auto opened = store->d->needsCheckpoint
         ? store->d->connect().and_then([&] { return store->gather(); })
         : checkWritableCase(store->d->path);
-    return opened ? Result<std::unique_ptr<CaseStore>>(std::move(store)) : tl::unexpected(opened.error());
+    return opened ? Result<std::unique_ptr<CaseStore>>(std::move(store)) : std::unexpected(opened.error());
 }
 
 Result<void> CaseStore::checkResumable(const QString &path)
@@ -324,7 +403,7 @@ Result<void> CaseStore::checkResumable(const QString &path)
     const bool isOurs = !opened && opened.error().code == ErrorCode::InUse
         && opened.error().context.value(QStringLiteral("process")).toLongLong()
             == QCoreApplication::applicationPid();
-    return opened || isOurs ? Result<void>() : tl::unexpected(opened.error());
+    return opened || isOurs ? Result<void>() : std::unexpected(opened.error());
 }
 
 Result<void> CaseStore::gather()
@@ -334,7 +413,7 @@ Result<void> CaseStore::gather()
     }
 #ifdef Q_OS_WIN
     // Windows cannot replace an open file.
-    return d->database->fold().map([&] { d->needsCheckpoint = false; });
+    return d->database->fold().transform([&] { d->needsCheckpoint = false; });
 #endif
     const auto gathered =
         replace(d->path, [&](const QString &beside) { return d->database->copyTo(beside); });
@@ -360,7 +439,7 @@ Result<Case> CaseStore::load() const
         return readCase(*d->database);
     }
     const auto opened = CaseDatabase::open(d->path, CaseDatabase::Mode::ReadOnly);
-    return opened ? readCase(**opened) : tl::unexpected(opened.error());
+    return opened ? readCase(**opened) : std::unexpected(opened.error());
 }
 
 Result<void> CaseStore::putNode(const NodeRecord &record)
@@ -428,6 +507,13 @@ Result<void> CaseStore::setUnfinished(bool unfinished)
 {
     return d->write([&](CaseDatabase &database) {
         return updateCaseHeader(database, [&](Case &head) { head.unfinished = unfinished; });
+    });
+}
+
+Result<void> CaseStore::clearDamage()
+{
+    return d->write([&](CaseDatabase &database) {
+        return updateCaseHeader(database, [&](Case &head) { head.damage.reset(); });
     });
 }
 

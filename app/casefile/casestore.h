@@ -6,31 +6,48 @@
 // arrival, so a killed process loses no stored data. One process at a time writes the file, and only its
 // owner can read it. Owned by the session; use from the creating thread.
 
-#include "casefile/longtext.h"
 #include "core/case.h"
 #include "core/privatefile.h"
 #include "core/probe.h"
 #include "core/result.h"
 
+#include <chrono>
 #include <memory>
 
 namespace gordian {
 
 class CaseStore {
 public:
-    /// Writes a temporary file and renames it, so a file at `path` stays intact until the new one is
-    /// complete. Unless the user chose to replace it, a case with evidence is kept until the new one has some
-    /// too: an unreachable node must not cost earlier results. Errors: InUse, UnrelatedFile.
+    /// Where a case that is written over a file was read from.
+    enum class Origin { Elsewhere, ThisFile };
+
+    /// reserve() and fill().
     static Result<std::unique_ptr<CaseStore>>
     create(const QString &path, const Case &initial,
            OverwritePolicy replacing = OverwritePolicy::GordianFilesOnly);
+    /// Only locks `path`, so that it cannot change between reading it and fill(). Waits up to `patience` for
+    /// another writer. Errors: InUse, UnrelatedFile.
+    static Result<std::unique_ptr<CaseStore>>
+    reserve(const QString &path, OverwritePolicy replacing = OverwritePolicy::GordianFilesOnly,
+            std::chrono::milliseconds patience = {});
     /// Reopens a case for writing. Errors: InUse.
     static Result<std::unique_ptr<CaseStore>> open(const QString &path);
     /// Whether open() would succeed, or this process already writes to the case.
     static Result<void> checkResumable(const QString &path);
     /// Reads a case from a case file, a report with an embedded case, or a JSON export (auto-detected).
+    /// From a damaged case file, it reads the intact records and sets Case::damage.
     static Result<Case> read(const QString &path);
     ~CaseStore();
+
+    /// Writes a temporary file and renames it, so the file stays intact until the new one is complete. If
+    /// anything in it would be lost, it is kept under another name. Unless the user chose to replace it, a
+    /// case with evidence stays until the new one has some too: an unreachable node must not displace
+    /// results.
+    Result<void> fill(const Case &whole, Origin origin = Origin::Elsewhere);
+    /// Keeps the present contents under another name, before evidence is replaced.
+    Result<void> keepCopy();
+    /// The name under which earlier contents were last kept, once; else empty. The caller tells the user.
+    QString takeKeptFile();
 
     QString path() const;
     Result<Case> load() const;
@@ -44,6 +61,7 @@ public:
     Result<void> setNotes(const QString &notes);
     Result<void> setBaseline(const Baseline &baseline);
     Result<void> setUnfinished(bool unfinished);
+    Result<void> clearDamage();
     /// Merges all stored data into the main file so that it can be copied alone; until then newer records are
     /// in the WAL. The file is replaced atomically.
     Result<void> gather();
@@ -57,6 +75,9 @@ private:
 /// Whether it has node output or fixes, which are irreplaceable.
 bool containsEvidence(const Case &whole);
 
+/// The notes without the secrets that the filter recognizes. Only the case file has them as typed.
+QString exportedNotes(const Case &whole);
+
 /// The whole case as one compressed byte string and back: what a report embeds. Outputs that would make it
 /// larger than unpackCase() accepts are left out, marked "too-large-to-embed".
 QByteArray packCase(const Case &whole);
@@ -64,17 +85,5 @@ Result<Case> unpackCase(const QByteArray &bytes);
 
 /// The media type of the data block that holds packCase() in base64 inside an HTML report.
 inline constexpr char kEmbeddedCaseType[] = "application/vnd.gordian.case";
-
-/// Builds a case from pasted text or dropped files: log lines, crictl tables, YAML, mixed in any order.
-/// `probes` identify the source of each part (Probe::recognize). Creates one offline node "pasted", named
-/// from its journal lines. Unrecognized text is kept as the artifact "pasted.text". Texts that together
-/// exceed kMaxText are shortened (casefile/longtext.h).
-Case caseFromText(const QVector<QByteArray> &texts, const QVector<Probe> &probes);
-/// Artifacts from shortened texts are marked truncated; the case's runs record it.
-Case caseFromBoundedText(const QVector<BoundedText> &texts, const QVector<Probe> &probes);
-
-inline constexpr qsizetype kMaxText = qsizetype(24) * 1024 * 1024;
-/// Value of RunEntry::what for text that was shortened.
-inline constexpr char kTruncatedTextNote[] = "text shortened";
 
 } // namespace gordian

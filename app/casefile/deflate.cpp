@@ -44,7 +44,7 @@ Result<void> inflateInChunks(const QByteArray &stream, qint64 limit, const Chunk
 {
     z_stream zlib = {};
     if (inflateInit(&zlib) != Z_OK) {
-        return tl::unexpected(streamError(zlib.msg));
+        return std::unexpected(streamError(zlib.msg));
     }
     const auto cleanUp = qScopeGuard([&] { inflateEnd(&zlib); });
     std::array<char, kInflateChunkSize> piece{};
@@ -63,11 +63,11 @@ Result<void> inflateInChunks(const QByteArray &stream, qint64 limit, const Chunk
         code = inflate(&zlib, Z_NO_FLUSH);
         const qsizetype got = kInflateChunkSize - static_cast<qsizetype>(zlib.avail_out);
         if (code != Z_OK && code != Z_STREAM_END) {
-            return tl::unexpected(streamError(zlib.msg));
+            return std::unexpected(streamError(zlib.msg));
         }
         total += got;
         if (total > limit) {
-            return tl::unexpected(tooLarge({}, QStringLiteral("unpacked"), limit));
+            return std::unexpected(tooLarge({}, QStringLiteral("unpacked"), limit));
         }
         if (auto taken = take(piece.data(), got); !taken) {
             return taken;
@@ -86,7 +86,7 @@ Result<QByteArray> inflated(const QByteArray &stream, qint64 limit)
         return {};
     });
     if (!done) {
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     }
     return bytes;
 }

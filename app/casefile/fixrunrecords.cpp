@@ -3,28 +3,16 @@
 
 #include "casefile/fixrunrecords.h"
 
-#include "casefile/codetable.h"
+#include "casefile/codenames.h"
 #include "casefile/recordjson.h"
 #include "core/fixing/fixfields.h"
 #include "guard/secretfilter.h"
 
-#include <iterator>
+#include <algorithm>
 
 namespace gordian {
 
 namespace {
-
-// In the order of their enumerations.
-constexpr const char *kFixRunStates[] = {"planned", "claimed", "applying", "verifying", "applied",
-                                         "undoing", "undone",  "stuck",    "left"};
-constexpr const char *kActionStates[] = {"waiting", "running", "done",      "skipped",
-                                         "failed",  "undone",  "left-alone"};
-constexpr const char *kJournalEvents[] = {"unknown", "opening", "given-up", "begin",    "kept",
-                                          "after",   "done",    "failed",   "undoing",  "undone",
-                                          "left",    "state",   "adopted",  "confirmed"};
-static_assert(std::size(kJournalEvents) == static_cast<size_t>(JournalEvent::Confirmed) + 1);
-static_assert(std::size(kFixRunStates) == static_cast<size_t>(FixRunState::Left) + 1);
-static_assert(std::size(kActionStates) == static_cast<size_t>(ActionState::NotRestored) + 1);
 
 /// The numbers index tables, and the layout takes time that grows faster than the graph.
 bool isDrawable(const IncidentGraph &graph)
@@ -117,7 +105,8 @@ inline constexpr auto kFields<FixRunRecord> = recordfields::all(
     fieldOf("steps", &FixRunRecord::steps), fieldOf("verification", &FixRunRecord::verification),
     fieldOf("verificationCommand", &FixRunRecord::verificationCommand),
     fieldOf("clears", &FixRunRecord::clears), fieldOf("stays", &FixRunRecord::stays),
-    fieldOf("events", &FixRunRecord::events), fieldOf<FieldForm::IfSet>("incident", &FixRunRecord::incident));
+    fieldOf("events", &FixRunRecord::events), fieldOf<FieldForm::IfSet>("incident", &FixRunRecord::incident),
+    fieldOf<FieldForm::IfSet>("isWorkaround", &FixRunRecord::isWorkaround));
 
 Json fixRunToJson(const FixRunRecord &record)
 {
@@ -148,32 +137,27 @@ Result<FixRunRecord> fixRunFromJson(const Json &json)
 
 QString nameOf(FixRunState state)
 {
-    return QLatin1String(kFixRunStates[static_cast<int>(state)]);
+    return codeName(state);
 }
 
 std::optional<FixRunState> fixRunStateFromName(const QString &name)
 {
-    return codeIn<FixRunState>(kFixRunStates, name);
+    return codeFromName<FixRunState>(name);
 }
 
 QString nameOf(JournalEvent event)
 {
-    return QLatin1String(kJournalEvents[static_cast<int>(event)]);
+    return codeName(event);
 }
 
 JournalEvent journalEventFromName(const QString &name)
 {
-    return codeIn<JournalEvent>(kJournalEvents, name).value_or(JournalEvent::Unknown);
+    return codeFromName<JournalEvent>(name).value_or(JournalEvent::Unknown);
 }
 
 QString nameOf(ActionState state)
 {
-    return QLatin1String(kActionStates[static_cast<int>(state)]);
-}
-
-std::optional<ActionState> actionStateFromName(const QString &name)
-{
-    return codeIn<ActionState>(kActionStates, name);
+    return codeName(state);
 }
 
 } // namespace gordian

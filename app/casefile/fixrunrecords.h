@@ -21,6 +21,5 @@ std::optional<FixRunState> fixRunStateFromName(const QString &name);
 QString nameOf(JournalEvent event);
 JournalEvent journalEventFromName(const QString &name);
 QString nameOf(ActionState state);
-std::optional<ActionState> actionStateFromName(const QString &name);
 
 } // namespace gordian

@@ -42,10 +42,10 @@ Result<void> migrateRows(CaseDatabase &database, const QString &table)
         const auto updated = database.run(
             QStringLiteral("UPDATE OR IGNORE %1 SET %2 WHERE rowid = ?").arg(table, columns), values);
         if (!updated) {
-            return tl::unexpected(updated.error());
+            return std::unexpected(updated.error());
         }
     }
-    return rows ? Result<void>() : tl::unexpected(rows.error());
+    return rows ? Result<void>() : std::unexpected(rows.error());
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 // JSON writer, reader and schema for any described record (core/record.h). Reading never fails: missing or
 // mistyped fields get the default, and the caller validates the result. Pure functions, any thread.
 
+#include "casefile/codenames.h"
 #include "casefile/fixrunrecords.h"
 #include "core/json.h"
 #include "core/record.h"
@@ -12,6 +13,9 @@
 #include <QDateTime>
 #include <QMap>
 #include <QVector>
+
+#include <concepts>
+#include <optional>
 
 namespace gordian {
 
@@ -51,34 +55,34 @@ template <> struct JsonOf<bool> {
     static Json schema() { return {{"type", "boolean"}}; }
 };
 
-template <typename T>
-concept IntOrEnum = std::is_same_v<T, int> || std::is_enum_v<T>;
-
-template <IntOrEnum T> struct JsonOf<T> {
-    static Json write(T value) { return int(value); }
-    static T read(const Json &json) { return T(integerOr(json)); }
+template <std::integral T> struct JsonOf<T> {
+    static Json write(T value) { return value; }
+    static T read(const Json &json) { return integerOr<T>(json); }
     static Json schema() { return {{"type", "integer"}}; }
 };
 
-template <> struct JsonOf<FixRunState> : JsonString {
-    static Json write(FixRunState code) { return nameOf(code); }
-    static FixRunState read(const Json &json)
+template <typename T>
+concept NumberedCode = std::is_enum_v<T> && !NamedCode<T>;
+
+template <NumberedCode T> struct JsonOf<T> : JsonOf<int> {
+    static Json write(T value) { return int(value); }
+    static T read(const Json &json) { return T(integerOr(json)); }
+};
+
+template <NamedCode T> struct JsonOf<T> : JsonString {
+    static Json write(T code) { return codeName(code); }
+    static T read(const Json &json)
     {
-        return fixRunStateFromName(jsonText(json)).value_or(FixRunState::Planned);
+        return codeFromName<T>(jsonText(json)).value_or(kCodeTable<T>.fallback);
     }
 };
 
-template <> struct JsonOf<ActionState> : JsonString {
-    static Json write(ActionState code) { return nameOf(code); }
-    static ActionState read(const Json &json)
+template <Described T> struct JsonOf<std::optional<T>> {
+    static Json write(const std::optional<T> &record) { return record ? JsonOf<T>::write(*record) : Json(); }
+    static std::optional<T> read(const Json &json)
     {
-        return actionStateFromName(jsonText(json)).value_or(ActionState::Waiting);
+        return json.is_object() ? std::optional(JsonOf<T>::read(json)) : std::nullopt;
     }
-};
-
-template <> struct JsonOf<JournalEvent> : JsonString {
-    static Json write(JournalEvent code) { return nameOf(code); }
-    static JournalEvent read(const Json &json) { return journalEventFromName(jsonText(json)); }
 };
 
 template <typename T> struct JsonOf<QVector<T>> {
@@ -130,25 +134,44 @@ template <typename Field>
 using JsonOfField =
     std::conditional_t<Field::kForm == FieldForm::Text, JsonOfUtf8, JsonOf<typename Field::Type>>;
 
+template <typename T> bool isFieldSet(const T &member)
+{
+    return member != T();
+}
+
+template <typename T> bool isFieldSet(const std::optional<T> &member)
+{
+    return member.has_value();
+}
+
+/// Members that `json` lacks keep their value.
+template <Described T> void readJsonInto(const Json &json, T &record)
+{
+    forEachKey(record, [&]<typename Field>(Field field, auto &member) {
+        if (const Json &value = valueAt(json, field.name); !value.is_null()) {
+            member = JsonOfField<Field>::read(value);
+        }
+    });
+}
+
 template <Described T> struct JsonOf<T> {
     static Json write(const T &record)
     {
         Json object = Json::object();
         forEachKey(record, [&]<typename Field>(Field field, const auto &member) {
-            if (Field::kForm != FieldForm::IfSet || member != typename Field::Type()) {
-                object[field.name] = JsonOfField<Field>::write(member);
+            if constexpr (Field::kForm == FieldForm::IfSet) {
+                if (!isFieldSet(member)) {
+                    return;
+                }
             }
+            object[field.name] = JsonOfField<Field>::write(member);
         });
         return object;
     }
     static T read(const Json &json)
     {
         T record;
-        forEachKey(record, [&]<typename Field>(Field field, auto &member) {
-            if (const Json &value = valueAt(json, field.name); !value.is_null()) {
-                member = JsonOfField<Field>::read(value);
-            }
-        });
+        readJsonInto(json, record);
         return record;
     }
     static Json schema()

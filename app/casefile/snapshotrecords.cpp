@@ -55,13 +55,15 @@ Json baselineToJson(const Baseline &baseline)
 {
     return {{"snapshot", snapshotToJson(baseline.snapshot)},
             {"isLastHealthy", baseline.isLastHealthy},
-            {"marks", JsonOf<ChangeMarks>::write(baseline.marks)}};
+            {"marks", JsonOf<ChangeMarks>::write(baseline.marks)},
+            {"ownEdits", JsonOf<QVector<OwnEdit>>::write(baseline.ownEdits)}};
 }
 
 Baseline baselineFromJson(const Json &json)
 {
     return {snapshotFromJson(valueAt(json, "snapshot")), isTrueAt(json, "isLastHealthy"),
-            JsonOf<ChangeMarks>::read(valueAt(json, "marks"))};
+            JsonOf<ChangeMarks>::read(valueAt(json, "marks")),
+            JsonOf<QVector<OwnEdit>>::read(valueAt(json, "ownEdits"))};
 }
 
 } // namespace gordian

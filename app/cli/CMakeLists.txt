@@ -1,6 +1,6 @@
 gordian_add_module(cli
-    SOURCES answerprompt.cpp exitcode.cpp explaintext.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp
-            suppliedsecrets.cpp targetnodes.cpp terminal.cpp textlayout.cpp verdicttext.cpp
+    SOURCES answerprompt.cpp exitcode.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp proposalreview.cpp questions.cpp
+            suppliedsecrets.cpp targetnodes.cpp terminal.cpp textlayout.cpp typedchanges.cpp verdicttext.cpp
             commands/checkcommand.cpp commands/clusterscommand.cpp commands/comparecommand.cpp commands/fixcommand.cpp commands/livecommand.cpp
             commands/mcpcommand.cpp commands/nodecommand.h commands/offlinecommands.cpp commands/opinioncommand.cpp
             commands/packreview.cpp commands/recoverycatalog.cpp
@@ -20,4 +20,5 @@ add_executable(gordianctl main.cpp)
 gordian_use_headers(gordianctl core)
 target_link_libraries(gordianctl PRIVATE gordian_cli gordian_plugins Qt6::Gui)
 qt_add_resources(gordianctl cli_words PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${cli_qm})
+gordian_ship_runtime(gordianctl)
 install(TARGETS gordianctl RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -3,7 +3,6 @@
 
 #include "cli/linewriter.h"
 
-#include "cli/clitext.h"
 #include "cli/terminal.h"
 #include "report/computedtext.h"
 
@@ -11,35 +10,21 @@ namespace gordian {
 
 namespace {
 
-constexpr int kMaxEvidenceLines = 6;
+constexpr int kMaxEvidenceLines = 12;
 constexpr int kMaxLinesPerItem = 2;
 constexpr int kMaxLineLength = 240;
-constexpr int kDetailIndent = 4;
 
 } // namespace
 
 void LineWriter::add(Tone tone, int indent, const QString &text, int hang)
 {
-    m_lines.append({tone, indent, Terminal::harmless(text), hang});
+    m_lines.append({tone, m_margin + indent, Terminal::harmless(text), hang});
 }
 
 QString LineWriter::nodeName(const QString &node) const
 {
     const NodeRecord *record = m_input.investigated.node(node);
     return record && !record->node.name.isEmpty() ? record->node.name : node;
-}
-
-void LineWriter::addCycles()
-{
-    for (const CycleExplanation &cycle : m_input.diagnosis.cycles) {
-        addBlank();
-        add(Tone::Heading, 0, in(cycle.title));
-        add(Tone::Plain, kDetailIndent, m_phrases.cycleKind(cycle.kind));
-        add(Tone::Plain, kDetailIndent, in(cycle.text));
-        if (!cycle.cut.isEmpty()) {
-            add(Tone::Plain, kDetailIndent, CliText::tr("How to break the cycle: %1").arg(in(cycle.cut)));
-        }
-    }
 }
 
 void LineWriter::addEvidence(const QVector<Evidence> &evidence, int indent)

@@ -17,20 +17,21 @@ public:
 
     void add(Tone tone, int indent, const QString &text, int hang = 0);
     void addBlank() { m_lines.append(TextLine{}); }
-    /// At most six lines, two per item: location and content.
+    /// At most 12 lines, two per item: location and content.
     void addEvidence(const QVector<Evidence> &evidence, int indent);
 
-    /// Describes real or apparent dependency cycles, and how to break a real one.
-    void addCycles();
+    /// Indents the lines that follow by this much more.
+    void setMargin(int margin) { m_margin = margin; }
 
-    QString in(const LocalizedText &text) const { return text.in(m_phrases.language()); }
-    QString nodeName(const QString &node) const;
     const QVector<TextLine> &lines() const { return m_lines; }
 
 private:
+    QString nodeName(const QString &node) const;
+
     const ReportInput &m_input;
     const Phrases &m_phrases;
     QVector<TextLine> m_lines;
+    int m_margin = 0;
 };
 
 } // namespace gordian

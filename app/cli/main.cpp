@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "casefile/casestore.h"
 #include "cli/clitext.h"
 #include "cli/commands/checkcommand.h"
 #include "cli/commands/clusterscommand.h"
@@ -103,7 +102,7 @@ Result<void> follow(ClusterTracker &tracker, const SavedCluster &cluster, const 
     }
     return arguments.baselineFile.isEmpty()
         ? Result<void>()
-        : readDiagnosedCase(arguments.baselineFile, plugins).map([&](const ExportedCase &earlier) {
+        : readDiagnosedCase(arguments.baselineFile, plugins).transform([&](const ExportedCase &earlier) {
               tracker.compareWith(snapshotOf(earlier.investigated, earlier.diagnosis, plugins.knowledge()));
           });
 }
@@ -141,6 +140,8 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
     }
     DefaultTransportFactory transports(settings);
     Investigation investigation(plugins, transports);
+    QObject::connect(&investigation, &Investigation::fileKept,
+                     [&](const QString &path, const QString &kept) { printKeptFile(path, kept, terminal); });
     if (auto started = investigation.startNew(cluster->name, arguments.outputs.caseFile); !started) {
         terminal.say(phrases.error(started.error()));
         return static_cast<int>(ExitCode::UsageOrInternal);
@@ -161,26 +162,13 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
         check && !investigation.diagnosis().stateChanges.baselineTime.isValid()) {
         printClusterChanges(*check, arguments, terminal, phrases);
     }
+    investigation.finishWriting();
     printCaseFileNotice(investigation.filePath(), investigation.currentCase(), terminal);
     return code;
 }
 
-/// A second process on the same case fails before doing any work.
-bool isInUse(const QString &caseFile, Terminal &terminal, const Phrases &phrases)
-{
-    const auto free = caseFile.isEmpty() ? Result<void>() : CaseStore::checkResumable(caseFile);
-    if (free || free.error().code != ErrorCode::InUse) {
-        return false; // other errors are reported when the case is written
-    }
-    terminal.say(phrases.error(free.error()));
-    return true;
-}
-
 int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
 {
-    if (isInUse(arguments.outputs.caseFile, terminal, phrases)) {
-        return static_cast<int>(ExitCode::UsageOrInternal);
-    }
     if (arguments.command == Command::Nodes) {
         return static_cast<int>(runNodes(arguments, terminal, phrases));
     }
@@ -188,12 +176,12 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
         return static_cast<int>(runClusters(arguments, terminal, phrases));
     }
     PluginHost plugins;
-    if (auto loaded = plugins.load({}, PluginHost::userPackDirectories() + arguments.packDirectories);
-        !loaded) {
+    const auto loaded = plugins.load({}, PluginHost::userPackDirectories() + arguments.packDirectories);
+    if (!loaded) {
         terminal.say(phrases.error(loaded.error()));
-        return static_cast<int>(ExitCode::UsageOrInternal);
     }
-    if (!reviewPacks(arguments, plugins.approvals(), terminal, phrases)) {
+    if (!loaded || !reviewPacks(arguments, plugins.approvals(), terminal, phrases)) {
+        exportMissedChecks(arguments, terminal, phrases);
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
     if (arguments.command == Command::Packs) {

@@ -15,6 +15,11 @@ namespace gordian {
 QVector<Error> writeOutputs(const Outputs &wanted, const ReportInput &input, const PluginHost &plugins,
                             Terminal &terminal, const Phrases &phrases);
 
+/// exportFile(), which tells the user where an edited file was kept.
+Result<void> writeExport(const QString &path, const QByteArray &bytes, Terminal &terminal);
+/// Does nothing if `kept` is empty.
+void printKeptFile(const QString &path, const QString &kept, Terminal &terminal);
+
 /// Prints `text` if `path` is empty or "-". Returns false after telling the user why the file was not
 /// written.
 bool printOrWrite(const QString &path, const QString &text, Terminal &terminal, const Phrases &phrases);

@@ -4,8 +4,13 @@
 #include "cli/planjson.h"
 
 #include "casefile/fixrunrecords.h"
+#include "core/fixing/workaround.h"
 #include "core/json.h"
 #include "fix/transcript.h"
+#include "remedy/changejson.h"
+#include "remedy/changetext.h"
+#include "report/visibletext.h"
+#include "session/fixing/proposals.h"
 
 #include <iterator>
 
@@ -35,6 +40,7 @@ Json fixJson(const Fix &fix, const QString &language)
             {"node", fix.node},
             {"title", fix.title.in(language)},
             {"effect", fix.effect.in(language)},
+            {"workaround", isWorkaround(fix)},
             {"risk", kRisks[int(fix.risk)]},
             {"downtimeSeconds", fix.downtimeSeconds},
             {"interrupts", fix.interrupts}};
@@ -80,9 +86,25 @@ Json predictionsJson(const QStringList &findings, const Plan &plan, const QStrin
     });
 }
 
+Json proposalJson(const Proposal &proposal, const QVector<SettingTable> &settings, const QString &language)
+{
+    const auto changeJson = [&](const Change &change) {
+        Json json = changeToJson(change);
+        json["title"] = titleOf(change).in(language);
+        json["caution"] = cautionAbout(change, settings).in(language);
+        return json;
+    };
+    return {{"fix", proposal.id},
+            {"proposedAt", proposal.at.toString(Qt::ISODate)},
+            {"expiresAt", proposal.expiresAt().toString(Qt::ISODate)},
+            {"reason", visibleText(proposal.reason)},
+            {"changes", jsonArray(proposal.changes, changeJson)}};
+}
+
 } // namespace
 
-QByteArray offersJson(const Diagnosis &diagnosis, const Phrases &phrases)
+QByteArray offersJson(const Diagnosis &diagnosis, const QVector<Proposal> &proposals,
+                      const QVector<SettingTable> &settings, const Phrases &phrases)
 {
     Json all = Json::array();
     for (const CauseVerdict &cause : diagnosis.causes) {
@@ -93,7 +115,12 @@ QByteArray offersJson(const Diagnosis &diagnosis, const Phrases &phrases)
             all.push_back(json);
         }
     }
-    return document("gordian.fixes/1", {{"fixes", all}});
+    // Apart from the fixes, so that a script that applies each of those applies no proposal.
+    const auto proposed = [&](const Proposal &each) {
+        return proposalJson(each, settings, phrases.language());
+    };
+    return escapeInvisible(
+        document("gordian.fixes/1", {{"fixes", all}, {"proposals", jsonArray(proposals, proposed)}}));
 }
 
 QByteArray planJson(const Plan &plan, const Phrases &phrases)
@@ -137,10 +164,12 @@ QByteArray fixRunsJson(const QVector<FixRun> &fixRuns, const Phrases &phrases)
         all.push_back(Json{{"id", plan.id},
                            {"state", nameOf(fixRun.state)},
                            {"unfinished", fixRun.isUnfinished()},
+                           {"damaged", fixRun.isDamaged()},
                            {"node", plan.node.name},
                            {"address", plan.node.endpoint.display()},
                            {"fix", plan.fix.id},
                            {"title", plan.fix.title.in(phrases.language())},
+                           {"workaround", isWorkaround(plan.fix)},
                            {"cause", plan.cause},
                            {"by", plan.by},
                            {"planHash", hashOf(plan)},

@@ -13,8 +13,11 @@
 
 namespace gordian {
 
-/// {"schema": "gordian.fixes/1", "fixes": [...]}
-QByteArray offersJson(const Diagnosis &diagnosis, const Phrases &phrases);
+struct Proposal;
+
+/// {"schema": "gordian.fixes/1", "fixes": [...], "proposals": [...]}
+QByteArray offersJson(const Diagnosis &diagnosis, const QVector<Proposal> &proposals,
+                      const QVector<SettingTable> &settings, const Phrases &phrases);
 /// {"schema": "gordian.plan/1", "hash": ..., "allowed": ..., "steps": [...], ...}
 QByteArray planJson(const Plan &plan, const Phrases &phrases);
 /// {"schema": "gordian.applied-fixes/1", "appliedFixes": [...]}

@@ -5,6 +5,7 @@
 
 #include "cli/clitext.h"
 #include "cli/terminal.h"
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
@@ -50,8 +51,7 @@ QStringList limited(const Sheet &sheet, const QString &text, qsizetype limit)
 
 QString shownCommand(const Sheet &sheet, const QString &shell)
 {
-    constexpr qsizetype kMaxLines = 6;
-    return sheet.isVerbose() ? shell : limited(sheet, splitFunctions(shell).commands, kMaxLines).join(u'\n');
+    return sheet.isVerbose() ? shell : splitFunctions(shell).commands;
 }
 
 void addDiff(Sheet &sheet, const QByteArray &diff)
@@ -82,6 +82,9 @@ void addChange(Sheet &sheet, const PlannedAction &planned)
         sheet.add(Tone::Command, 6, changeOf(planned));
         break;
     case Action::Kind::Command:
+        if (action.isFollowUp && action.undo.isEmpty() && !sheet.isVerbose()) {
+            break; // the verification, which only reads
+        }
         addDiff(sheet, planned.diff);
         if (planned.diff.isEmpty() || sheet.isVerbose()) {
             sheet.add(Tone::Command, 6, shownCommand(sheet, action.command));
@@ -164,6 +167,9 @@ void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Ph
         sheet.add(Tone::Command, 6, fix.verification.command);
     }
     sheet.add(Tone::Plain, 2, CliText::tr("If verification fails, the fix is rolled back."));
+    if (const Trial trial = trialOf(fix); trial != Trial::None) {
+        sheet.add(Tone::Plain, 2, trialText(trial, phrases));
+    }
     sheet.add(Tone::Plain, 2, CliText::tr("%n symptom(s) should clear", nullptr, int(plan.clears.size())));
     addFindings(sheet, plan.clears, plan, diagnosis);
     if (!plan.stays.isEmpty()) {
@@ -288,23 +294,34 @@ QVector<TextLine> transcriptLines(const FixRunRecord &record, const Diagnosis &n
     return sheet.lines();
 }
 
-QVector<TextLine> comparisonLines(const Plan &plan, const Diagnosis &after, const Phrases &phrases)
+QVector<TextLine> effectLines(const Plan &plan, const FixEffect &effect, const Diagnosis &after,
+                              const Phrases &phrases)
 {
     Sheet sheet(phrases);
-    QStringList cleared;
-    QStringList left;
-    for (const QString &id : plan.clears) {
-        const Finding *finding = findBy(after.findings, id, findingKey);
-        (finding && isFaulty(finding->health) ? left : cleared).append(id);
+    const PredictionResults &results = effect.symptoms;
+    const qsizetype awaited = results.cleared.size() + results.left.size() + results.unchecked.size();
+    if (awaited > 0 || trialOf(plan.fix) == Trial::None) {
+        sheet.add(results.cleared.size() == awaited ? Tone::Healthy : Tone::Degraded, 0,
+                  CliText::tr("%1 of %2 targeted symptoms cleared").arg(results.cleared.size()).arg(awaited));
     }
-    sheet.add(Tone::Healthy, 0,
-              CliText::tr("%1 of %2 targeted symptoms cleared").arg(cleared.size()).arg(plan.clears.size()));
-    for (const QString &id : std::as_const(left)) {
-        const Finding *finding = findBy(after.findings, id, findingKey);
+    for (const Prediction &each : effect.appeared) {
+        sheet.add(Tone::Failed, 2, CliText::tr("new: %1").arg(sheet.in(each.says)));
+    }
+    for (const Prediction &each : results.left) {
+        const Finding *finding = findBy(after.findings, each.finding, findingKey);
+        sheet.add(Tone::Degraded, 2, CliText::tr("still present: %1").arg(sheet.in(finding->says)));
+    }
+    for (const Prediction &each : results.unchecked) {
         sheet.add(Tone::Degraded, 2,
-                  CliText::tr("still present: %1").arg(finding != nullptr ? sheet.in(finding->says) : id));
+                  CliText::tr("not checked again: %1")
+                      .arg(each.says.isEmpty() ? each.finding : sheet.in(each.says)));
     }
-    return sheet.lines() + rankedCauseLines(after, phrases);
+    if (isWorkaround(plan.fix)) {
+        sheet.add(Tone::Degraded, 0,
+                  CliText::tr("This is a workaround, and stays a warning until it is undone. %1")
+                      .arg(sheet.in(plan.fix.workaround)));
+    }
+    return sheet.lines();
 }
 
 QVector<TextLine> rankedCauseLines(const Diagnosis &diagnosis, const Phrases &phrases)

@@ -8,6 +8,7 @@
 #include "core/diagnosis.h"
 #include "core/fixing/fixrunrecord.h"
 #include "fix/plan.h"
+#include "remedy/effect.h"
 #include "report/phrases.h"
 
 namespace gordian {
@@ -20,7 +21,8 @@ QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const 
 /// The question of `option`, with its candidates numbered from 1.
 QVector<TextLine> questionLines(const FixOption &option, const Phrases &phrases);
 /// Compares the outcome with the prediction.
-QVector<TextLine> comparisonLines(const Plan &plan, const Diagnosis &after, const Phrases &phrases);
+QVector<TextLine> effectLines(const Plan &plan, const FixEffect &effect, const Diagnosis &after,
+                              const Phrases &phrases);
 /// The reported causes, or a note if there are none.
 QVector<TextLine> rankedCauseLines(const Diagnosis &diagnosis, const Phrases &phrases);
 /// User, time, action, before and after, for a change ticket.

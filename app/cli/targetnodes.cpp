@@ -43,7 +43,7 @@ Result<NodeList> namedBy(const Arguments &arguments)
         named += *listed;
     }
     return nodesFromLines(namesFixRun(arguments) ? QString() : arguments.targets.join(u'\n'))
-        .map([&](const QVector<Node> &typed) {
+        .transform([&](const QVector<Node> &typed) {
             return filteredNodes(named += {typed, {}}, sshSettings(arguments));
         });
 }

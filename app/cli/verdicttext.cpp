@@ -6,7 +6,7 @@
 #include "cli/clitext.h"
 #include "cli/linewriter.h"
 #include "core/lists.h"
-#include "report/document/document.h"
+#include "report/document/explanation.h"
 #include "report/reportcontext.h"
 
 #include <QSet>
@@ -111,6 +111,11 @@ public:
 
     void addHeadline(const QString &fixCommand = {});
     void addParts();
+    /// These two add all causes if `causeId` is empty.
+    void addRankedCauses(const QString &causeId);
+    void addDismissedCauses(const QString &causeId);
+    void addUnmatchedCause(const CauseRule &rule);
+    void addUnexplainedAndCycles();
     QVector<TextLine> summary(const Screen &screen, qsizetype rows);
     const QVector<TextLine> &lines() const { return m_sheet.lines(); }
 
@@ -133,6 +138,8 @@ private:
     /// Runs `add`, and returns the lines that it added.
     QVector<TextLine> linesOf(const std::function<void()> &add);
     void addTitle(const DocumentPart &part);
+    void addPart(const DocumentPart &part);
+    void addSection(const CauseSection &section);
     QVector<Excerpt> excerpts();
 
     const ReportOptions m_options;
@@ -302,12 +309,111 @@ QVector<TextLine> VerdictWriter::summary(const Screen &screen, qsizetype rows)
     return chosen.size() < all.size() ? result << hint : result;
 }
 
+void VerdictWriter::addPart(const DocumentPart &part)
+{
+    addTitle(part);
+    for (const Block &block : part.blocks) {
+        std::visit(*this, block);
+    }
+}
+
 void VerdictWriter::addParts()
 {
     for (const DocumentPart &part : m_document.page) {
-        addTitle(part);
-        for (const Block &block : part.blocks) {
+        addPart(part);
+    }
+}
+
+/// Evidence is quoted as collected, with the probe's ID, which the author of a pack needs.
+void VerdictWriter::addSection(const CauseSection &section)
+{
+    if (!section.title.isEmpty()) {
+        m_sheet.add(Tone::Plain, kListIndent, section.title + u':');
+        m_sheet.setMargin(kListIndent);
+    }
+    for (const Block &block : section.blocks) {
+        if (const auto *quotes = std::get_if<QuotesBlock>(&block)) {
+            m_sheet.addEvidence(mapped(quotes->quotes, &Quote::evidence), kListIndent);
+        } else {
             std::visit(*this, block);
+        }
+    }
+    m_sheet.setMargin(0);
+}
+
+void VerdictWriter::addRankedCauses(const QString &causeId)
+{
+    const Phrases &phrases = m_context.phrases;
+    const QVector<ReportedCause> causes = ungroupedCauses(m_context.input, phrases);
+    for (qsizetype at = 0; at < causes.size(); ++at) {
+        const CauseVerdict &verdict = m_context.diagnosis().causes.at(at);
+        if (!causeId.isEmpty() && verdict.id != causeId) {
+            continue;
+        }
+        m_sheet.addBlank();
+        m_sheet.add(Tone::Heading, 0,
+                    QStringLiteral("%1. %2: %3  [%4]")
+                        .arg(QString::number(at + 1), causes.at(at).confidenceText,
+                             m_context.in(verdict.sentence), verdict.id),
+                    3);
+        if (verdict.outrankedBy != Precedence::None) {
+            m_sheet.add(Tone::Plain, kListIndent, phrases.precedence(verdict.outrankedBy));
+        }
+        for (const CauseSection &section : explanationOf(causes.at(at), phrases)) {
+            addSection(section);
+        }
+    }
+}
+
+void VerdictWriter::addDismissedCauses(const QString &causeId)
+{
+    const auto addEvidence = [&](CauseTopic topic, const QVector<Evidence> &evidence) {
+        if (!evidence.isEmpty()) {
+            m_sheet.add(Tone::Plain, kListIndent,
+                        topicTitle(topic, Confidence::Possible, m_context.phrases) + u':');
+            m_sheet.addEvidence(evidence, kTextIndent);
+        }
+    };
+    if (causeId.isEmpty() && !m_context.diagnosis().dismissed.isEmpty()) {
+        m_sheet.addBlank();
+        m_sheet.add(Tone::Heading, 0, CliText::tr("Other causes considered"));
+    }
+    for (const DismissedCause &cause : m_context.diagnosis().dismissed) {
+        if (causeId.isEmpty() || cause.id == causeId) {
+            m_sheet.addBlank();
+            m_sheet.add(Tone::Heading, 0,
+                        QStringLiteral("%1 · %2  [%3]")
+                            .arg(m_context.nodeName(cause.node), m_context.in(cause.title), cause.id));
+            m_sheet.add(Tone::Plain, kListIndent, m_context.phrases.dismissal(cause));
+            addEvidence(CauseTopic::Proof, cause.supports);
+            addEvidence(CauseTopic::Conflicts, cause.against);
+        }
+    }
+}
+
+/// The cause is defined in a pack, but no finding points to it.
+void VerdictWriter::addUnmatchedCause(const CauseRule &rule)
+{
+    m_sheet.add(Tone::Heading, 0, QStringLiteral("%1  [%2]").arg(m_context.in(rule.title), rule.id));
+    m_sheet.add(Tone::Plain, kListIndent, CliText::tr("Not reported as a cause: no supporting evidence."));
+    ListBlock missing;
+    for (const QString &probe : rule.decidedBy) {
+        if (std::ranges::contains(m_context.diagnosis().coverage.gaps, probe, &CoverageGap::probe)) {
+            missing.entries.append({{}, QStringLiteral("%1 (%2)").arg(m_context.probeTitle(probe), probe)});
+        }
+    }
+    if (!missing.entries.isEmpty()) {
+        const CauseTopic topic = CauseTopic::Missing;
+        addSection({topic, topicTitle(topic, Confidence::Possible, m_context.phrases), {missing}});
+    }
+}
+
+void VerdictWriter::addUnexplainedAndCycles()
+{
+    for (const DocumentPart &part : m_document.page) {
+        if (part.id == u"symptoms" || part.id == u"unexplained" || part.kind == DocumentPart::Kind::RealCycle
+            || part.kind == DocumentPart::Kind::ApparentCycle) {
+            addPart(part);
         }
     }
 }
@@ -326,6 +432,22 @@ QVector<TextLine> verdictLines(const ReportInput &input, const Phrases &phrases,
     VerdictWriter writer(input, phrases);
     writer.addHeadline(fixCommand);
     writer.addParts();
+    return writer.lines();
+}
+
+QVector<TextLine> explanationLines(const ReportInput &input, const Phrases &phrases, const QString &causeId)
+{
+    VerdictWriter writer(input, phrases);
+    if (causeId.isEmpty()) {
+        writer.addHeadline();
+    }
+    writer.addRankedCauses(causeId);
+    writer.addDismissedCauses(causeId);
+    if (causeId.isEmpty()) {
+        writer.addUnexplainedAndCycles();
+    } else if (const CauseRule *rule = input.knowledge.cause(causeId); rule && writer.lines().isEmpty()) {
+        writer.addUnmatchedCause(*rule);
+    }
     return writer.lines();
 }
 

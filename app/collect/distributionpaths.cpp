@@ -9,7 +9,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <utility>
 
 namespace gordian {
 
@@ -61,6 +60,20 @@ QByteArray relocationScript(const QMap<QString, QString> &places)
     return body.isEmpty() ? body : "gp_moved() {\n" + body + "}\n";
 }
 
+/// gp_roles: a word "ID:UNIT:PROGRAM/ROLE" for each way in which this product runs, its own first.
+QByteArray rolesScript(const Distribution &own, const QVector<Distribution> &all)
+{
+    QStringList roles;
+    for (const Distribution &each : QVector{own} + all) {
+        const QString command = each.places.value(QStringLiteral("unit.command"));
+        if (each.name == own.name && !command.isEmpty()) {
+            roles << each.id + u':' + each.places.value(QStringLiteral("unit.kubelet")) + u':' + command;
+        }
+    }
+    roles.removeDuplicates();
+    return "gp_roles='" + roles.join(u' ').toUtf8() + "'\n";
+}
+
 /// Directories may be stale: if the kubelet has the default distribution's kubeconfig, distributions that use
 /// a different one are ruled out, unless they use that file name for something else.
 QByteArray isThere(const Distribution &distribution, const Distribution &usual)
@@ -90,23 +103,26 @@ QByteArray distributionPathsShell(const QVector<Distribution> &all)
             known.insert(place.key(), usual->places.value(place.key(), kNowhere));
         }
     }
-    QByteArray shell = "gn_kind=" + usual->id.toLatin1() + '\n' + parentDirsScript(usual->places);
+    QByteArray shell = "gp_use() {\ngn_kind=$1\n" + parentDirsScript(usual->places);
     for (auto place = known.cbegin(); place != known.cend(); ++place) {
         shell += assignment(place.key(), *place);
     }
-    QByteArray begin = "if ";
+    shell += "case $1 in\n";
+    QByteArray detection;
     for (const Distribution &each : all) {
         if (&each == usual) {
             continue;
         }
-        shell += std::exchange(begin, "elif ") + isThere(each, *usual) + "; then\ngn_kind="
-            + each.id.toLatin1() + '\n' + parentDirsScript(each.places) + relocationScript(each.places);
+        detection += "if " + isThere(each, *usual) + "; then gp_use " + each.id.toLatin1() + "\nel";
+        shell += each.id.toLatin1() + ")\n" + parentDirsScript(each.places) + relocationScript(each.places)
+            + rolesScript(each, all);
         for (auto place = known.cbegin(); place != known.cend(); ++place) {
             const QString there = each.places.value(place.key(), kNowhere);
             shell += there == *place ? QByteArray() : assignment(place.key(), there);
         }
+        shell += ";;\n";
     }
-    return begin == "if " ? shell : shell + "fi\n";
+    return shell + "esac\n}\n" + detection + "if :; then gp_use " + usual->id.toLatin1() + "; fi\n";
 }
 
 QByteArray withPathVariables(const QByteArray &quoted)

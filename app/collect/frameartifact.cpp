@@ -14,6 +14,7 @@ namespace {
 constexpr int kBrokenPipe = 141; // 128 + SIGPIPE
 constexpr int kUntrustedProgram = 122; // guard/script/executables.sh
 constexpr qsizetype kErrorCap = 4096;
+constexpr char kFilterProgram[] = "awk"; // without it, the script runs no probe
 
 // Truncation may split a mark; its remains at either end are not output.
 QByteArray stripPartialMarkers(QByteArray body, const QByteArray &mark, bool truncatedBefore,
@@ -57,11 +58,12 @@ ArtifactState stateOf(const QByteArray &word)
     return word == "denied" ? ArtifactState::NotPermitted : ArtifactState::NotCollected;
 }
 
-QString noteOf(ArtifactState state, const Probe &probe)
+QString noteOf(ArtifactState state, const Probe &probe, const Frame &status)
 {
     switch (state) {
     case ArtifactState::CommandMissing:
-        return probe.anyOf.join(QLatin1Char(' '));
+        return status.body.trimmed() == kFilterProgram ? QString::fromLatin1(kFilterProgram)
+                                                       : probe.anyOf.join(QLatin1Char(' '));
     case ArtifactState::NotPermitted:
         return QStringLiteral("needs-root");
     case ArtifactState::NotCollected:
@@ -125,8 +127,8 @@ Artifact answered(const QString &node, const RequestedProbe &question, const Fra
     result.probe = question.probe.id;
     result.command = question.probe.run;
     result.state = stateOf(status.state);
-    result.note =
-        status.state == "changeable" ? QString(UntrustedPathNote) : noteOf(result.state, question.probe);
+    result.note = status.state == "changeable" ? QString(UntrustedPathNote)
+                                               : noteOf(result.state, question.probe, status);
     result.exitCode = status.exitCode;
     result.milliseconds = status.milliseconds;
     result.collectedAt = QDateTime::currentDateTimeUtc();

@@ -29,7 +29,7 @@ bool modifiesShellState(const QString &run)
             R"re(|\bg[nptx]_|(?<![&<>|])&(?![&>])|(?:^|[;&|(]|\bthen|\bdo|\belse)\s*\.\s)re"
             R"re(|(?<!\$)\b(?:PATH|ROOT|NL|PACE|HOME|LANG|LC_ALL|KUBECONFIG)=|\bunset\s+(?!IFS\b))re"
             R"re(|\b(?:certs|clock|cri|containerd|have|incomplete|na|number|pids|podlog|privileged|processes|recall|rows|runs|section)re"
-            R"re(|have_cri|host_network|requires|unprivileged|operand|option|setting|show|stamp|theirs|echo|printf|read|true|false|command)\s*\(\))re"),
+            R"re(|have_cri|host_network|reads|requires|unprivileged|operand|option|setting|show|stamp|theirs|echo|printf|read|true|false|command)\s*\(\))re"),
         QRegularExpression::MultilineOption);
     return run.contains(change);
 }

@@ -60,6 +60,18 @@ struct RunEntry {
     QString outcome; ///< "ok", "exit 1", "link-lost", ...
 };
 
+/// What a damaged case file lacked. It stays with the case until all nodes are collected again, because the
+/// fault may have been in the missing part. Untrusted.
+struct CaseDamage {
+    bool lostHeader = false; ///< the title, the notes and the baseline
+    QStringList lostOutputs = {}; ///< "NODE: PROBE"
+    QStringList lostRecords = {}; ///< the IDs of nodes and fix runs
+    int lostLogEntries = 0;
+    bool isInFile = false; ///< false: this file is intact, and was saved from the damaged one
+
+    friend bool operator==(const CaseDamage &, const CaseDamage &) = default;
+};
+
 struct Case {
     QString id; ///< random, 128 bits, hex
     QString title;
@@ -71,7 +83,8 @@ struct Case {
     QVector<RunEntry> runs;
     QVector<FixRunRecord> fixRuns; ///< oldest first
     Baseline baseline = {};
-    QString notes = {}; ///< the operator's own, for the report
+    QString notes = {}; ///< the operator's own, as typed; an export uses exportedNotes()
+    std::optional<CaseDamage> damage = {};
 
     const NodeRecord *node(const QString &id) const;
     NodeRecord *node(const QString &id);

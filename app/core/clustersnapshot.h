@@ -58,6 +58,8 @@ struct ClusterSnapshot {
     ObjectGroups objects = {}; ///< of the API
     QStringList failures = {}; ///< of the cluster's components, as "node/check"
     QStringList failingWorkloads = {}; ///< "Deployment shop/web"
+    /// Of a baseline: the changes that were in effect at a healthy check, but too new to become part of it.
+    QStringList passedChanges = {};
 
     friend bool operator==(const ClusterSnapshot &, const ClusterSnapshot &) = default;
 };
@@ -84,11 +86,26 @@ struct ChangeMarks {
     friend bool operator==(const ChangeMarks &, const ChangeMarks &) = default;
 };
 
+/// One step of a fix that Gordian carried out, and has not rolled back.
+struct OwnEdit {
+    QString fixRun; ///< FixRunRecord::id
+    QString fix; ///< its ID
+    QString node; ///< Node::id
+    QStringList paths; ///< of the files and directories that it changed
+    QString change; ///< the command, or the unified diff
+    bool isDiff = false;
+    QDateTime began; ///< UTC
+    QDateTime ended;
+
+    friend bool operator==(const OwnEdit &, const OwnEdit &) = default;
+};
+
 /// The earlier check that a case is compared with.
 struct Baseline {
     ClusterSnapshot snapshot;
     bool isLastHealthy = false; ///< false: the operator chose it
     ChangeMarks marks; ///< they also apply without a snapshot, to the differences from other references
+    QVector<OwnEdit> ownEdits = {}; ///< from the workstation's journals; they apply without a snapshot too
 
     bool exists() const { return snapshot.time.isValid(); }
     friend bool operator==(const Baseline &, const Baseline &) = default;
@@ -119,7 +136,15 @@ inline constexpr auto kFields<ClusterSnapshot> = recordfields::all(
     fieldOf("certificateName", &ClusterSnapshot::certificateName),
     fieldOf<FieldForm::IfSet>("objects", &ClusterSnapshot::objects),
     fieldOf<FieldForm::IfSet>("failures", &ClusterSnapshot::failures),
-    fieldOf<FieldForm::IfSet>("failingWorkloads", &ClusterSnapshot::failingWorkloads));
+    fieldOf<FieldForm::IfSet>("failingWorkloads", &ClusterSnapshot::failingWorkloads),
+    fieldOf<FieldForm::IfSet>("passedChanges", &ClusterSnapshot::passedChanges));
+
+template <>
+inline constexpr auto kFields<OwnEdit> =
+    recordfields::all(fieldOf("fixRun", &OwnEdit::fixRun), fieldOf("fix", &OwnEdit::fix),
+                      fieldOf("node", &OwnEdit::node), fieldOf("paths", &OwnEdit::paths),
+                      fieldOf("change", &OwnEdit::change), fieldOf("isDiff", &OwnEdit::isDiff),
+                      fieldOf("began", &OwnEdit::began), fieldOf("ended", &OwnEdit::ended));
 
 template <>
 inline constexpr auto kFields<ChangeMarks> = recordfields::all(fieldOf("expected", &ChangeMarks::expected),

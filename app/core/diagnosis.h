@@ -13,11 +13,15 @@
 #include "core/statechange.h"
 
 #include <QDateTime>
+#include <QMap>
 #include <QVector>
 
+#include <memory>
 #include <optional>
 
 namespace gordian {
+
+struct ClusterState; // state/nodestate.h
 
 enum class Confidence { Confirmed, Likely, Possible };
 
@@ -74,6 +78,7 @@ struct CauseVerdict {
     QVector<Fix> laterParts = {}; ///< of `fixes`, which have the same IDs; in the order in which they run
     bool isOfferRefused = false; ///< its plan cannot be applied now, so it is not presented as the next step
     QStringList changes = {}; ///< IDs of the changes behind it, the most telling one first
+    std::optional<ChangeEditor> editor = {}; ///< its object, if that can be changed
 
     /// The ID of the fix or recovery that is the next step; empty if there is none.
     QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }
@@ -281,6 +286,13 @@ struct FailureGroup {
     QVector<AffectedWorkload> workloads;
 };
 
+/// Why a list of API objects was not read to its end.
+struct ListFailure {
+    QString resource; ///< "pods"
+    QString message; ///< untrusted; from kubectl, or the text of an unexpected reply
+    bool isUnexpectedReply = false; ///< something answered, but not with a list
+};
+
 /// What the API objects of a case cover, and what fails among them.
 struct WorkloadCoverage {
     QString source; ///< the node whose artifact has them
@@ -291,6 +303,11 @@ struct WorkloadCoverage {
     bool isEmpty = false; ///< not one object was read
     QVector<FailureGroup> groups; ///< the most important first
     int gradedGroups = 0; ///< only these, at the beginning, are also findings and causes
+    QVector<ListFailure> listFailures = {}; ///< for those of `unread` whose reason is known
+    bool arePodsRead = false; ///< there is a pod, or a list that shows that there is none
+    QMap<QString, int> uncheckedKinds = {}; ///< untrusted; the objects in the input that no rule reads
+    QStringList idleServices = {}; ///< "shop/web": without pods, but not known to need any
+    QStringList ownResolvers = {}; ///< "shop/web": workloads that bypass the cluster's DNS
 };
 
 struct Diagnosis {
@@ -310,6 +327,9 @@ struct Diagnosis {
     std::optional<Preflight> preflight; ///< if the case was collected for a planned change
     std::optional<WorkloadCoverage> workloads; ///< if the case has API objects
     ChangeAssessment stateChanges;
+    /// The objects as they were collected, which changes start from. Null if nothing was diagnosed.
+    std::shared_ptr<const ClusterState> state;
+    QString apiNode; ///< ID of the control plane node that changes API objects; empty if there is none
 };
 
 } // namespace gordian

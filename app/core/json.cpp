@@ -71,7 +71,7 @@ Result<QByteArray> withinJsonLimits(const QByteArray &text)
                                QStringLiteral("nested deeper than %1").arg(kMaxJsonDepth));
             }
             if (++values > kMaxJsonValues) {
-                return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxJsonValues));
+                return std::unexpected(tooLarge({}, QStringLiteral("records"), kMaxJsonValues));
             }
         }
     }
@@ -89,7 +89,7 @@ Result<Json> parseJson(const QByteArray &text)
 {
     const auto usable = withinJsonLimits(text);
     if (!usable) {
-        return tl::unexpected(usable.error());
+        return std::unexpected(usable.error());
     }
     // The library's messages quote the input, which may hold a secret.
     try {

@@ -9,18 +9,15 @@
 
 #include <algorithm>
 #include <functional>
-#include <type_traits>
+#include <ranges>
 
 namespace gordian {
 
 /// What `convert` returns for each item, in order.
 template <typename Range, typename Convert> auto mapped(const Range &items, Convert convert)
 {
-    QList<std::remove_cvref_t<decltype(std::invoke(convert, *std::begin(items)))>> results;
-    for (const auto &item : items) {
-        results.append(std::invoke(convert, item));
-    }
-    return results;
+    auto converted = items | std::views::transform(std::ref(convert));
+    return std::ranges::to<QList<std::ranges::range_value_t<decltype(converted)>>>(converted);
 }
 
 /// The first item that matches, or null. Points into `items`.

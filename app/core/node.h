@@ -55,9 +55,23 @@ struct Node {
     friend bool operator==(const Node &, const Node &) = default;
 };
 
-/// A host list entry that is excluded from diagnosis.
+/// A host list entry that is excluded from diagnosis, or a file of an inventory that was not read.
 struct SkippedHost {
-    enum class Why { CodeHost, JumpHost, ThisMachine, OtherContext, Managed, SameMachine };
+    enum class Why {
+        CodeHost,
+        JumpHost,
+        ThisMachine,
+        OtherContext,
+        Managed,
+        SameMachine,
+        // `name` is the file, relative to the inventory.
+        SecretsFile, ///< encrypted, and taken to hold no connection setting
+        EncryptedFile,
+        InvalidFile,
+        UnreadableFile,
+        OversizedFile,
+        LinkedFile,
+    };
     QString name;
     Why why = Why::CodeHost;
     QString instead; ///< SameMachine: the name it is diagnosed under

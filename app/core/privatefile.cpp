@@ -3,11 +3,27 @@
 
 #include "core/privatefile.h"
 
-#include <QIODevice>
+#include <QFile>
+#include <QFileInfo>
 
 #include <algorithm>
 
 namespace gordian {
+
+Result<QString> keepBeside(const QString &path)
+{
+    const QFileInfo original(path);
+    const QString suffix = original.suffix().isEmpty() ? QString() : QString(u'.' + original.suffix());
+    QString kept;
+    for (int number = 1; kept.isEmpty() || QFileInfo::exists(kept) || QFileInfo(kept).isSymLink(); ++number) {
+        kept = path.chopped(suffix.size()) + QStringLiteral(".kept-%1").arg(number) + suffix;
+    }
+    QFile file(path);
+    if (!file.copy(kept)) {
+        return failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), kept}});
+    }
+    return kept;
+}
 
 Result<QByteArray> readAtMost(QIODevice &source, qint64 most)
 {
@@ -20,7 +36,7 @@ Result<QByteArray> readAtMost(QIODevice &source, qint64 most)
         }
         all += more;
     }
-    return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), most));
+    return std::unexpected(tooLarge({}, QStringLiteral("bytes"), most));
 }
 
 Error tooLarge(const QString &path, const QString &bound, qint64 most)

@@ -31,6 +31,9 @@ bool isOwnedByOtherUser(const QString &path);
 Result<void> makePrivateFile(const QString &path);
 /// Atomically replaces `path` with the file `made`.
 Result<void> replaceAtomically(const QString &result, const QString &path);
+/// Copies a file that is about to be replaced to a free name in its directory, and returns that name:
+/// "a.kept-1.md" for "a.md". Errors: FileNotWritable.
+Result<QString> keepBeside(const QString &path);
 
 /// Reads the rest of `source`; TooLarge beyond `most` bytes. Pipes and devices have no size to query.
 Result<QByteArray> readAtMost(QIODevice &source, qint64 most);

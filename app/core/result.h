@@ -7,15 +7,16 @@
 
 #include "core/error.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace gordian {
 
-template <typename T> using Result = tl::expected<T, Error>;
+template <typename T> using Result = std::expected<T, Error>;
 
-inline tl::unexpected<Error> failure(ErrorCode code, QString detail = {}, QMap<QString, QString> context = {})
+inline std::unexpected<Error> failure(ErrorCode code, QString detail = {},
+                                      QMap<QString, QString> context = {})
 {
-    return tl::unexpected<Error>(Error{code, std::move(detail), std::move(context)});
+    return std::unexpected<Error>(Error{code, std::move(detail), std::move(context)});
 }
 
 } // namespace gordian

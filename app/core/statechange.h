@@ -65,6 +65,7 @@ enum class RevertObstacle {
     Protected, ///< a security or storage setting, unless the baseline has it and it is suspected by itself
     NoContent, ///< the earlier content was not kept or has secrets, or other changes cannot be told from it
     NoFix,
+    OwnFix, ///< one of Gordian's fixes made it, to repair something else
 };
 
 /// One change on one node.
@@ -83,6 +84,9 @@ struct AssessedChange : ObjectChange {
     Evidence citation; ///< a new error that names it; without lines if there is none
     QStringList unchangedOn; ///< names of the healthy nodes that still have `before`
     RevertObstacle obstacle = RevertObstacle::NotSuspected;
+    QString fixRun; ///< the ID of the fix run with which Gordian made it; empty if someone else did
+    QString fix; ///< the ID of that fix
+    bool hasPassedCheck = false; ///< it was in effect at a healthy check
 
     /// This very object is known to have worked with `before`.
     bool isSinceWorking() const
@@ -90,6 +94,15 @@ struct AssessedChange : ObjectChange {
         return reference == ChangeReference::Baseline || reference == ChangeReference::Revision;
     }
 };
+
+/// A new flag often comes with a volume and a mount for its file, which are no settings of their own.
+inline bool isVolumeChange(const AssessedChange *change)
+{
+    return change->object.name.contains(u".volume");
+}
+
+/// With more differing settings than this, a file was not edited, but replaced.
+inline constexpr qsizetype kMaxEditedSettings = 12;
 
 struct ChangeAssessment {
     QVector<AssessedChange> all; ///< by relevance

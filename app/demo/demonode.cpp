@@ -38,12 +38,12 @@ Result<Endpoint> DemoNode::start(const QString &source)
 {
     auto recording = Recording::unpack(source.isEmpty() ? Recording::builtIn() : source, d->clock());
     if (!recording) {
-        return tl::unexpected(recording.error());
+        return std::unexpected(recording.error());
     }
     d->identity = d->keys.filePath(QStringLiteral("id_ed25519"));
     const Result<QByteArray> publicKey = SshServer::generateKeyPair(d->identity);
     if (!publicKey) {
-        return tl::unexpected(publicKey.error());
+        return std::unexpected(publicKey.error());
     }
     SshServer::Options options;
     SshServer::Account root;
@@ -59,7 +59,7 @@ Result<Endpoint> DemoNode::start(const QString &source)
     auto server = std::make_unique<SshServer>();
     const Result<quint16> port = server->listen(options);
     if (!port) {
-        return tl::unexpected(port.error());
+        return std::unexpected(port.error());
     }
     d->server = std::move(server);
     d->recording = std::move(*recording);

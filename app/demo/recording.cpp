@@ -82,7 +82,7 @@ Result<std::unique_ptr<Recording>> Recording::unpack(const QString &source, cons
     }
     const Result<void> filled = result->fill(source, now);
     if (!filled) {
-        return tl::unexpected(filled.error());
+        return std::unexpected(filled.error());
     }
     return result;
 }
@@ -116,7 +116,7 @@ Result<void> Recording::fill(const QString &source, const QDateTime &now)
             });
         })
         .and_then([&] { return linkPrograms(); })
-        .map([&] {
+        .transform([&] {
             // Probes report files whose ctime, which cannot be backdated, is after the mtime of this one.
             QFile marker(root() + u'/' + textAt(metadata, "installedLast"));
             if (marker.open(QIODevice::ReadWrite | QIODevice::ExistingOnly)) {

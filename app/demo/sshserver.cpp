@@ -54,7 +54,7 @@ QByteArray publicLine(const SshKey &key)
     return line;
 }
 
-tl::unexpected<Error> systemFailure()
+std::unexpected<Error> systemFailure()
 {
     return failure(ErrorCode::Internal, QString::fromLocal8Bit(std::strerror(errno)));
 }
@@ -158,10 +158,10 @@ Result<quint16> SshServer::listen(const Options &options)
 {
     d->options = options;
     if (const auto keys = d->prepareKeys(); !keys) {
-        return tl::unexpected(keys.error());
+        return std::unexpected(keys.error());
     }
     if (const auto opened = d->openSocket(); !opened) {
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     }
     d->notifier = std::make_unique<QSocketNotifier>(d->socket, QSocketNotifier::Read);
     connect(d->notifier.get(), &QSocketNotifier::activated, this, [this] { d->accept(this); });

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/combinedfix.h"
 
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
 
 #include <QSet>
@@ -20,21 +21,11 @@ bool precedesRestarts(const Action &action)
 bool canBeCombined(const CauseVerdict &cause)
 {
     return !cause.fixes.isEmpty() && std::ranges::count(cause.fixes, cause.fixes.first().id, &Fix::id) == 1
-        && cause.fixes.first().node == cause.node && cause.fixes.first().options.isEmpty()
+        && !isWorkaround(cause.fixes.first()) && cause.fixes.first().node == cause.node
+        && cause.fixes.first().options.isEmpty()
         && std::ranges::is_partitioned(cause.fixes.first().actions, precedesRestarts)
         && std::ranges::none_of(cause.fixes.first().actions,
                                 [](const Action &each) { return each.verb == u"stop"; });
-}
-
-LocalizedText joined(const LocalizedText &first, const char *separator, const LocalizedText &second)
-{
-    // As values, so that text from a node is not taken for a placeholder.
-    LocalizedText both;
-    for (const QString &language : first.byLanguage.keys()) {
-        both.byLanguage.insert(language, u'{' + language + u'}');
-        both.values.insert(language, first.in(language) + QLatin1String(separator) + second.in(language));
-    }
-    return both;
 }
 
 /// Adds what `other` does on the same node.
@@ -47,6 +38,7 @@ void absorb(Fix &fix, const Fix &other)
          {&Fix::interrupts, &Fix::paths, &Fix::pathValues, &Fix::affects, &Fix::revisions, &Fix::reverts}) {
         (fix.*list += other.*list).removeDuplicates();
     }
+    fix.changes += other.changes;
     const bool restartsLast = std::ranges::is_partitioned(other.actions, precedesRestarts);
     fix.actions.removeIf([&](const Action &each) { return other.actions.contains(each); });
     fix.actions += other.actions;
@@ -112,6 +104,17 @@ QVector<Fix> partsOfIncident(const Fix &fix, const CauseVerdict &cause, const QV
     return parts;
 }
 
+/// Whether `fix` changes every API field that `other` does, in the same way.
+bool includesApiEdits(const Fix &fix, const Fix &other)
+{
+    return !other.actions.isEmpty() && std::ranges::all_of(other.actions, [&](const Action &edit) {
+        return edit.kind == Action::Kind::ApiEdit
+            && std::ranges::any_of(fix.actions, [&](const Action &each) {
+                   return each.apiObject == edit.apiObject && each.changes == edit.changes;
+               });
+    });
+}
+
 /// The first part speaks for all.
 void describeAll(QVector<Fix> &parts)
 {
@@ -163,6 +166,13 @@ void joinFixes(QVector<CauseVerdict> &causes, const std::function<bool(const QSt
             describeAll(parts);
             cause.fixes.append(parts.takeFirst());
             cause.laterParts += parts;
+        }
+        std::ranges::stable_partition(cause.fixes, std::not_fn(isWorkaround));
+        // Two causes can see the same fault, and the better one knows what else its repair needs.
+        const Fix best = causes.first().fixes.value(0);
+        if (i > 0 && causes.first().partsOf(best).size() == 1 && includesApiEdits(best, cause.fixes.value(0))
+            && !findBy(cause.fixes, best.id, &Fix::id)) {
+            cause.fixes.prepend(best);
         }
     }
 }

@@ -58,18 +58,20 @@ bool needsWhatIsDown(const KnowledgeBase &knowledge, const Diagnosis &diagnosis,
     return component && std::ranges::any_of(diagnosis.vertices, [&](const GraphVertex &vertex) {
                return vertex.node == node
                    && (vertex.health == Health::Failed || vertex.health == Health::Blocked)
-                   && std::ranges::count(component->needs, vertex.component, &Need::component) > 0;
+                   && std::ranges::contains(component->needs, vertex.component, &Need::component);
            });
 }
 
-/// Why a reachable node has no output at all, if one of the script's own tools is untrusted.
-QVector<CoverageGap> skippedAsUntrusted(const FactStore &facts, const QString &node)
+/// Why a reachable node has no output at all, if one of the script's own tools is untrusted or missing.
+QVector<CoverageGap> skippedByScript(const FactStore &facts, const QString &node)
 {
     QVector<CoverageGap> gaps;
     for (const ParsedArtifact *read : facts.parsedArtifacts(node)) {
         if (const Artifact &skipped = read->artifact; skipped.note == UntrustedPathNote) {
             gaps.append(
                 {node, skipped.probe, UnknownReason::UntrustedPath, true, QString::fromUtf8(skipped.errors)});
+        } else if (skipped.state == ArtifactState::CommandMissing) {
+            gaps.append({node, skipped.probe, UnknownReason::CommandMissing, true, {}});
         }
     }
     return gaps;
@@ -98,7 +100,7 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
         ++result.nodes;
         if (!eval.facts().inspected(node)) {
             result.gaps.append({node, QString(), eval.facts().probeReason(node, QString()), true, {}});
-            result.gaps += skippedAsUntrusted(eval.facts(), node);
+            result.gaps += skippedByScript(eval.facts(), node);
             continue;
         }
         if (eval.facts().isUnreachable(node)) {
@@ -126,14 +128,13 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
 Overall overallOf(const RuleEvaluator &eval, const Diagnosis &diagnosis)
 {
     const auto anyVertex = [&](Health health) {
-        return std::ranges::count(diagnosis.vertices, health, &GraphVertex::health) > 0;
+        return std::ranges::contains(diagnosis.vertices, health, &GraphVertex::health);
     };
     const auto &causes = diagnosis.causes;
     const bool named = std::any_of(causes.cbegin(), causes.cend(), [](const CauseVerdict &cause) {
         return cause.confidence != Confidence::Possible;
     });
-    const bool hasErrorLine =
-        std::ranges::count(diagnosis.meanings, Health::Failed, &LineMeaning::health) > 0;
+    const bool hasErrorLine = std::ranges::contains(diagnosis.meanings, Health::Failed, &LineMeaning::health);
     if (hasErrorLine || anyVertex(Health::Failed) || anyVertex(Health::Blocked)) {
         return Overall::Failures;
     }
@@ -150,7 +151,10 @@ Overall overallOf(const RuleEvaluator &eval, const Diagnosis &diagnosis)
     const QStringList nodes = eval.facts().nodes();
     const bool pasted =
         std::ranges::any_of(nodes, [&](const QString &node) { return eval.facts().isPasted(node); });
-    const bool open = hasRelevantGaps(coverage) || (pasted && coverage.checksEvaluated < coverage.checks);
+    const auto &objects = diagnosis.workloads;
+    const bool open = hasRelevantGaps(coverage) || (pasted && coverage.checksEvaluated < coverage.checks)
+        || (objects && !(objects->unread.isEmpty() && objects->uncheckedKinds.isEmpty()))
+        || eval.facts().investigated().damage;
     return open ? Overall::PartlyDiagnosedNoProblems : Overall::NoProblems;
 }
 

@@ -3,6 +3,7 @@
 
 #include "diagnose/diagnose.h"
 
+#include "core/lists.h"
 #include "core/toolprobe.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/coverage.h"
@@ -17,6 +18,7 @@
 #include "diagnose/preflight.h"
 #include "diagnose/timeline.h"
 #include "network/networksteps.h"
+#include "remedy/offers.h"
 
 #include <QElapsedTimer>
 
@@ -29,6 +31,33 @@ namespace {
 
 // On the GUI thread. Anything unknown by then is probed: better one probe too many.
 constexpr std::chrono::milliseconds kPlanningTimeout{2000};
+
+/// One whose API server is not down, and of those the one that has listed the objects.
+QString apiNodeOf(RuleEvaluator &eval, const QVector<Symptom> &symptoms)
+{
+    const FactStore &facts = eval.facts();
+    QStringList nodes = facts.nodes();
+    nodes.removeIf([&](const QString &node) { return !facts.isQueried(node) || !servesApi(eval, node); });
+    const auto best = std::ranges::min_element(nodes, {}, [&](const QString &node) {
+        const bool isDown = std::ranges::any_of(symptoms, [&](const Symptom &each) {
+            const Component *component = facts.knowledge().component(each.finding.component);
+            return each.isDown() && each.finding.node == node && component && component->client == u"kubectl";
+        });
+        return std::pair(isDown || facts.record(node)->failure, node != facts.objectSource());
+    });
+    return best == nodes.end() ? QString() : *best;
+}
+
+void addOffers(RuleEvaluator &eval, Diagnosis &diagnosis)
+{
+    const FactStore &facts = eval.facts();
+    chooseOffers(
+        diagnosis, RemedyContext::of(facts.investigated(), diagnosis, facts.knowledge()),
+        {[&](const AssessedChange &change) { return fixesForChange(eval, change); },
+         [&](const CauseVerdict &cause) { return reliesOnTenantText(facts, cause); },
+         [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); }});
+    joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
+}
 
 /// Returns the undecided items, without the candidates.
 Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
@@ -48,16 +77,20 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     hypotheses.candidates += proposeFromSymptoms(eval, catalog, impact, symptoms);
     mergeByWorkload(facts, symptoms, hypotheses.candidates);
     objects.propose(symptoms, hypotheses.candidates);
-    for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
+    const Graded graded = gradeHypotheses(facts, impact, hypotheses, diagnosis);
+    hypotheses.leads = graded.leads;
+    for (const Finding &finding : graded.findings) {
         eval.add(finding);
     }
     diagnosis.facts = facts.allFacts();
-    addChangeCauses(eval, catalog, impact, symptoms, diagnosis);
+    diagnosis.state =
+        std::make_shared<ClusterState>(addChangeCauses(eval, catalog, impact, symptoms, diagnosis));
+    diagnosis.apiNode = apiNodeOf(eval, symptoms);
+    addOffers(eval, diagnosis);
     for (CauseVerdict &cause : diagnosis.causes) {
         cause.proof = eval.textRenderer().withSources(cause.proof);
         cause.supports = eval.textRenderer().withSources(cause.supports);
     }
-    joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
     for (const EvaluatedCheck *each : eval.all()) {
         diagnosis.findings.append(each->finding);
     }
@@ -209,7 +242,7 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     diagnosis.timeline = timelineOf(eval);
     diagnosis.coverage = coverageOf(eval, diagnosis, hypotheses);
     diagnosis.overall = overallOf(eval, diagnosis);
-    diagnosis.next += suggestNextProbes(eval, diagnosis);
+    diagnosis.next += suggestNextProbes(eval, diagnosis, hypotheses.leads);
     addUnread(facts, diagnosis);
     diagnosis.preflight = preflightOf(eval, diagnosis);
     d->reader.keepOnly(analyzed.artifacts);

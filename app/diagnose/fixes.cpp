@@ -5,10 +5,13 @@
 
 #include "core/fixing/confinement.h"
 #include "core/fixing/revision.h"
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
+#include "diagnose/repeatedlines.h"
 #include "knowledge/objectfixes.h"
+#include "state/diff.h"
 
 #include <QRegularExpression>
 
@@ -45,6 +48,15 @@ public:
     {
         LocalizedText filled = m_textRenderer.fill(sentence, m_node, m_component, m_evidenceSet);
         m_whole = m_whole && !TextRenderer::hasGaps(filled);
+        // A list is named in full, and as the commands have it.
+        for (auto [name, value] : filled.values.asKeyValueRange()) {
+            const bool isList = name.startsWith(u"list.") || name.startsWith(u"all.");
+            if (auto all = isList
+                    ? m_textRenderer.fillPlain(u'{' + name + u'}', m_node, m_component, m_evidenceSet)
+                    : std::nullopt) {
+                value = all->split(u',').join(u", ");
+            }
+        }
         return filled;
     }
 
@@ -89,6 +101,7 @@ public:
         result.command = command(from.command);
         result.undo = command(from.undo);
         result.was = command(from.was);
+        result.targets = command(from.targets);
         for (QString &touched : result.touches) {
             touched = plain(touched);
         }
@@ -184,6 +197,31 @@ QVector<Action> forEachApiObject(const Action &action)
     return actions;
 }
 
+/// One set for each fact `key` of the evidence, with what its line says about the same subject.
+QVector<EvidenceSet> splitByFact(const QString &key, const EvidenceSet &whole, const FactStore &facts)
+{
+    if (key.isEmpty()) {
+        return {whole};
+    }
+    QVector<EvidenceSet> sets;
+    for (const Fact *fact : whole.facts) {
+        const ParsedArtifact *reading = facts.reading(fact->source.node, fact->source.probe);
+        if (fact->key != key || !reading) {
+            continue;
+        }
+        EvidenceSet own;
+        own.facts = {fact};
+        for (const Fact &other : reading->facts) {
+            if (other.key != key && other.source.firstLine == fact->source.firstLine
+                && other.subject == fact->subject) {
+                own.facts.append(&other);
+            }
+        }
+        sets.append(before(own, whole));
+    }
+    return sets;
+}
+
 TemplateFiller fillerFor(RuleEvaluator &eval, const FixRule &rule, const QString &node,
                          const QString &component, EvidenceSet evidenceSet)
 {
@@ -249,6 +287,7 @@ std::optional<Fix> FixFinder::filled(const FixRule &rule, const QString &node,
     result.distribution = facts().distribution(node);
     result.title = filling.text(result.title);
     result.effect = filling.text(result.effect);
+    result.workaround = filling.text(result.workaround);
     result.verification.command = filling.command(result.verification.command);
     result.verification.says = filling.text(result.verification.says);
     result.settings = facts().knowledge().settings();
@@ -267,16 +306,28 @@ std::optional<Fix> FixFinder::filled(const FixRule &rule, const QString &node,
         if (answered.truth == Truth::Unknown) {
             return std::nullopt;
         }
-        if (answered.truth == Truth::True) {
-            TemplateFiller own =
-                fillerFor(m_eval, rule, node, m_cause.component, before(answered.evidenceSet, evidenceSet));
-            result.actions += forEachApiObject(own.action(rule.fix.actions.at(i)));
-            result.actions.last().unit = effectiveUnit(result.actions.last().unit, result.distribution);
+        if (answered.truth == Truth::False) {
+            continue;
+        }
+        const auto repeated = withRepeatedLines(rule.fix.actions.at(i), facts(), node);
+        if (!repeated) {
+            return std::nullopt;
+        }
+        const Action &pattern = *repeated;
+        const qsizetype first = result.actions.size();
+        for (const EvidenceSet &each :
+             splitByFact(pattern.eachFact, before(answered.evidenceSet, evidenceSet), facts())) {
+            TemplateFiller own = fillerFor(m_eval, rule, node, m_cause.component, each);
+            Action action = own.action(pattern);
+            action.unit = effectiveUnit(action.unit, result.distribution);
+            if (!result.actions.mid(first).contains(action)) {
+                result.actions += forEachApiObject(action);
+            }
             result.pathValues += own.pathValues();
             isWhole = isWhole && own.isWhole();
         }
     }
-    return isWhole && !result.actions.isEmpty() && !undeclaredPath(result) ? std::optional<Fix>(result)
+    return isWhole && !result.actions.isEmpty() && !undeclaredPath(result) ? std::optional(labeled(result))
                                                                            : std::nullopt;
 }
 
@@ -300,6 +351,10 @@ QVector<Fix> FixFinder::split(const Fix &whole) const
             part.stage = int(parts.size()) - 1;
             part.actions.clear();
             part.verification.command.clear();
+            // One snapshot is enough: that of the node's own part, if the fix has one.
+            part.snapshotsEtcd = whole.snapshotsEtcd
+                && (!action.isOnControlPlane
+                    || std::ranges::all_of(whole.actions, &Action::isOnControlPlane));
             if (action.isOnControlPlane) {
                 part.node = controlPlaneFor(whole.node);
                 part.distribution = facts().distribution(part.node);
@@ -309,7 +364,7 @@ QVector<Fix> FixFinder::split(const Fix &whole) const
         parts.last().actions.append(action);
     }
     parts.last().verification = whole.verification;
-    return std::ranges::count(parts, QString(), &Fix::node) > 0 ? QVector<Fix>() : parts;
+    return std::ranges::contains(parts, QString(), &Fix::node) ? QVector<Fix>() : parts;
 }
 
 QVector<Fix> FixFinder::partsOn(const QString &node, const FixRule &rule,
@@ -352,7 +407,7 @@ QVector<Fix> FixFinder::find() const
             isRestricted = isRestricted || rule.condition;
         }
     }
-    if (found.isEmpty() && !isRestricted) {
+    if (std::ranges::all_of(found, isWorkaround) && !isRestricted) {
         for (const FixRule *rule :
              fixesForObject(facts().knowledge(), m_cause.fault, facts().distribution(m_node))) {
             found += partsOf(*rule);
@@ -388,26 +443,26 @@ QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
     return eval.facts().isQueried(named.node) ? FixFinder(eval, named, values).find() : QVector<Fix>();
 }
 
-QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause)
+QVector<Fix> fixesForChange(RuleEvaluator &eval, const AssessedChange &change)
 {
-    cause.node = cause.node.isEmpty() ? eval.facts().objectSource() : cause.node;
-    QVector<Fix> found =
-        eval.facts().isQueried(cause.node) ? FixFinder(eval, cause, {}).find() : QVector<Fix>();
+    CauseVerdict cause;
+    cause.id = directionOf(change) + u'.' + change.item;
+    cause.node = change.node.isEmpty() ? eval.facts().objectSource() : change.node;
+    cause.component =
+        change.reader.isEmpty() ? eval.facts().knowledge().components().first().id : change.reader;
+    cause.fault = {change.object,
+                   change.after.isEmpty() ? QString(kMissing) : change.after,
+                   change.before,
+                   change.referenceName,
+                   {},
+                   {}};
+    QVector<Fix> found = FixFinder(eval, cause, {}).find();
     found.removeIf([&](const Fix &each) {
         return !findBy(eval.facts().knowledge().fixes(), each.id, [](const FixRule &rule) {
                     return rule.fix.id;
                 })->causes.contains(cause.id);
     });
     return found;
-}
-
-QVector<Fix> fixesAskingForValue(RuleEvaluator &eval, CauseVerdict cause, const QString &line)
-{
-    cause.id.clear();
-    cause.node = cause.node.isEmpty() ? eval.facts().objectSource() : cause.node;
-    cause.fault.actual = line;
-    cause.fault.expected.clear();
-    return eval.facts().isQueried(cause.node) ? FixFinder(eval, cause, {}).find() : QVector<Fix>();
 }
 
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,

@@ -21,13 +21,9 @@ QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const Evid
 QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
                              const QMap<QString, QString> &operands);
 
-/// The fixes that name `cause`, which is about a change: its fault comes from the state, not from a message.
-/// An API object is changed from the node that read it.
-QVector<Fix> fixesForChange(RuleEvaluator &eval, CauseVerdict cause);
-
-/// The fixes for the kind of object of `cause`, which is about a change that has no revert. They ask for the
-/// value. `line` is the one that has the setting.
-QVector<Fix> fixesAskingForValue(RuleEvaluator &eval, CauseVerdict cause, const QString &line);
+/// The packs' own fixes for a difference, whose values come from the state and not from a message. An API
+/// object is changed from the node that read it.
+QVector<Fix> fixesForChange(RuleEvaluator &eval, const AssessedChange &change);
 
 /// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,

@@ -29,7 +29,7 @@ qsizetype countNotes(const QString &command, const Case &investigated, const cha
 class Suggester {
 public:
     Suggester(RuleEvaluator &eval, const Diagnosis &diagnosis) : m_eval(eval), m_diagnosis(diagnosis) { }
-    QVector<NextProbe> run();
+    QVector<NextProbe> run(const QVector<CauseVerdict> &leads);
 
 private:
     const FactStore &facts() const { return m_eval.facts(); }
@@ -215,7 +215,7 @@ void Suggester::suggestLogProbe(const QString &node, const Component &component)
     addProbe(node, service && read && read->artifact.output.isEmpty() ? service->log : component.log);
 }
 
-QVector<NextProbe> Suggester::run()
+QVector<NextProbe> Suggester::run(const QVector<CauseVerdict> &leads)
 {
     const CauseVerdict first = m_diagnosis.causes.value(0);
     if (first.confidence == Confidence::Confirmed || m_diagnosis.overall == Overall::NoProblems
@@ -241,6 +241,11 @@ QVector<NextProbe> Suggester::run()
     for (const GraphVertex &vertex : m_diagnosis.vertices) {
         if (vertex.health == Health::Failed) {
             suggestLogProbe(vertex.node, *facts().knowledge().component(vertex.component));
+        }
+    }
+    for (const CauseVerdict &lead : leads) {
+        if (m_questions.isEmpty() && pasted.contains(lead.node)) {
+            suggestForCause(lead);
         }
     }
     const QString node = facts().nodes().value(0);
@@ -280,9 +285,10 @@ bool markAnswered(Case &investigated, const Diagnosis &earlier, const Case &answ
     return isBlank;
 }
 
-QVector<NextProbe> suggestNextProbes(RuleEvaluator &eval, const Diagnosis &diagnosis)
+QVector<NextProbe> suggestNextProbes(RuleEvaluator &eval, const Diagnosis &diagnosis,
+                                     const QVector<CauseVerdict> &leads)
 {
-    return Suggester(eval, diagnosis).run();
+    return Suggester(eval, diagnosis).run(leads);
 }
 
 } // namespace gordian

@@ -9,8 +9,10 @@
 
 namespace gordian {
 
-/// At most five, the most informative first. Requires the causes and the overall verdict.
-QVector<NextProbe> suggestNextProbes(RuleEvaluator &eval, const Diagnosis &diagnosis);
+/// At most five, the most informative first. Requires the causes and the overall verdict. `leads` are
+/// too weak to be named, and choose a command only if no cause or symptom does.
+QVector<NextProbe> suggestNextProbes(RuleEvaluator &eval, const Diagnosis &diagnosis,
+                                     const QVector<CauseVerdict> &leads);
 
 /// The operator has pasted the output of `command`, alone or among others.
 bool wasAnswered(const QString &command, const Case &investigated);

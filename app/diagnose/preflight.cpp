@@ -187,6 +187,9 @@ std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagn
     std::ranges::stable_sort(preflight.items, {},
                              [&](const PreflightItem &item) { return order.indexOf(item.finding.health); });
     preflight.verdict = preflight.items.isEmpty() ? Health::Unknown : preflight.items.first().finding.health;
+    if (facts.investigated().damage && preflight.verdict != Health::Failed) {
+        preflight.verdict = Health::Unknown; // a blocker may have been in the lost records
+    }
     return preflight;
 }
 

@@ -11,35 +11,6 @@
 
 namespace gordian {
 
-namespace {
-
-constexpr qsizetype kMaxTypos = 2;
-constexpr qsizetype kLettersPerTypo = 4; // short names are all close to each other
-
-QString lettersOf(const QString &name)
-{
-    return name.toLower().remove(u'-').remove(u'_');
-}
-
-/// Empty if none is close enough, or if two are equally close.
-QString nearest(const QString &name, const QStringList &candidates)
-{
-    const QString letters = lettersOf(name);
-    const qsizetype limit = std::min(kMaxTypos, name.size() / kLettersPerTypo);
-    QMap<qsizetype, QStringList> byDistance;
-    for (const QString &candidate : candidates) {
-        const QString other = lettersOf(candidate);
-        if (qAbs(other.size() - letters.size()) <= limit) {
-            byDistance[editDistance(letters, other)].append(candidate);
-        }
-    }
-    const bool isClear =
-        !byDistance.isEmpty() && byDistance.firstKey() <= limit && byDistance.first().size() == 1;
-    return isClear ? byDistance.first().first() : QString();
-}
-
-} // namespace
-
 QMap<QString, QString> classifyRejected(const QVector<SettingTable> &tables, const QString &probe,
                                         QString name)
 {
@@ -60,7 +31,7 @@ QMap<QString, QString> classifyRejected(const QVector<SettingTable> &tables, con
         renamed.insert(table.renamed);
     }
     candidates.removeDuplicates();
-    const QString corrected = renamed.value(name, nearest(name, candidates));
+    const QString corrected = renamed.value(name, nearestName(name, candidates));
     if (corrected.isEmpty() || corrected == name) {
         return {};
     }

@@ -276,8 +276,13 @@ QStringList TextRenderer::wordsOf(const QString &placeholder, const QString &nod
     if (placeholder == u"node" && m_facts.isPasted(node) && nodeName(node) == PastedNote) {
         return {};
     }
-    return isList(placeholder) ? listValues(placeholder, node, evidenceSet)
-                               : QStringList{value(placeholder, node, component, evidenceSet)};
+    if (!isList(placeholder)) {
+        return {value(placeholder, node, component, evidenceSet)};
+    }
+    // Probes that run in parallel print in any order, which must not change the hash of a plan.
+    QStringList words = listValues(placeholder, node, evidenceSet);
+    words.sort();
+    return words;
 }
 
 LocalizedText TextRenderer::fill(const LocalizedText &text, const QString &node, const QString &component,

@@ -226,7 +226,7 @@ int drawLegendRows(Drawing &drawing, const GraphPlan &plan, double top, double w
         return std::exchange(at, at + QPointF(qRound(sign + textWidth + style.gap), 0));
     };
     for (int state = 0; state < words.states.size(); ++state) {
-        if (std::ranges::count(plan.cards, ComponentState(state), &GraphCard::state) > 0) {
+        if (std::ranges::contains(plan.cards, ComponentState(state), &GraphCard::state)) {
             drawing.addState(addEntry(style.stateWidth, words.states.at(state)) + QPointF(7, 0),
                              ComponentState(state));
         }

@@ -3,6 +3,7 @@
 
 #include "fix/agentcall.h"
 
+#include "core/lists.h"
 #include "fix/requiredpaths.h"
 
 #include <QCryptographicHash>
@@ -165,15 +166,29 @@ AgentCall callForAction(const Instruction &instruction, const Plan &plan)
     }
 }
 
-AgentCall callForPlan(Do kind, const Plan &plan)
+/// Such a step may be what frees the disk, and has no backup that a reboot could lose.
+bool startsWithoutBackup(const Plan &plan, int node)
+{
+    const PlannedAction *first =
+        findIf(plan.actions, [node](const PlannedAction &each) { return each.node == node && !each.isDone; });
+    return first && !plan.isRecovery() && first->action.isIrreversible && first->kept.isEmpty()
+        && !first->action.command.contains(u"KEEP");
+}
+
+AgentCall callForPlan(const Instruction &instruction, const Plan &plan)
 {
     const QByteArray id = plan.id.toLatin1();
-    switch (kind) {
+    switch (instruction.kind) {
+    case Do::ReadNotes:
+        return {"gr_notes", {id}, kShortCallSeconds};
     case Do::CheckPrivileges:
         return {"gr_tools", {}, kShortCallSeconds};
     case Do::Claim:
     case Do::Reclaim:
-        return {"gr_open", {id, plan.recovery.abandoned.join(u' ').toUtf8()}, kFileSeconds};
+        return {"gr_open",
+                {id, plan.recovery.abandoned.join(u' ').toUtf8(),
+                 startsWithoutBackup(plan, instruction.node) ? "spare" : ""},
+                kFileSeconds};
     case Do::StorePlan:
         return {"gr_store", {id, "plan.json", planToJson(plan).toBase64()}, kShortCallSeconds};
     case Do::RecordApplied:
@@ -217,7 +232,7 @@ AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QB
         return callForPath(instruction, fixRun);
     }
     return instruction.action >= 0 ? callForAction(instruction, fixRun.plan)
-                                   : callForPlan(instruction.kind, fixRun.plan);
+                                   : callForPlan(instruction, fixRun.plan);
 }
 
 } // namespace gordian

@@ -96,7 +96,7 @@ Result<Fix> answered(Fix fix, const Labels &answers)
     for (const FixOption &option : options) {
         const auto value = valueOfAnswer(option, all.value(option.id));
         if (!value) {
-            return tl::unexpected<Error>(value.error());
+            return std::unexpected<Error>(value.error());
         }
         insertAnswer(fix, option, option.isSecret ? *value : all.value(option.id), *value);
     }

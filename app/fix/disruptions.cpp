@@ -7,6 +7,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace gordian {
 
 namespace {
@@ -58,6 +60,22 @@ QStringList ofPath(const QString &path, const Distribution &distribution)
         found.append(disruption::kEtcdWrite);
     }
     return found;
+}
+
+/// Pods cannot move to the cgroups of another driver, so the kubelet recreates them all.
+bool setsCgroupDriver(const Action &action)
+{
+    static const QRegularExpression setting(u"cgroup.?(driver|manager)|systemd.?cgroup"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    return QString::fromUtf8(action.content).contains(setting)
+        || std::ranges::any_of(action.changes, [](const TextChange &change) {
+               // The text of a revert is the whole file, of which a path selects the settings.
+               const bool isSelected = change.kind == TextChange::Kind::Revert && !change.path.isEmpty();
+               const QString value = isSelected ? QString() : QString::fromUtf8(change.to);
+               return (change.path + QStringList{change.flag, change.pattern, value})
+                   .join(u' ')
+                   .contains(setting);
+           });
 }
 
 /// The text of each function that begins in the first column, without comments.
@@ -144,6 +162,12 @@ QStringList disruptionsOf(const Fix &fix)
             found += ofPath(path, fix.distribution);
         }
         found += disruptionsOf(action.command + u'\n' + action.undo, {}, fix.distribution);
+        for (const Service &each : services().first(2)) {
+            if (setsCgroupDriver(action)
+                && fix.distribution.places.value(u"runs."_s + each.program) == u"static-pod") {
+                found.append(each.restart);
+            }
+        }
     }
     return distinct(found);
 }

@@ -116,8 +116,7 @@ has_space "$data" $(($(du -sk "$data/member/snap" 2>/dev/null | cut -f 1) + 1024
 
 bool needsEtcdSnapshot(const Fix &fix)
 {
-    QStringList marks{QStringLiteral("/etcd.yaml"), QStringLiteral("kubeadm certs"),
-                      QStringLiteral("etcdctl"), QStringLiteral("etcdutl")};
+    QStringList marks{QStringLiteral("/etcd.yaml"), QStringLiteral("kubeadm certs")};
     for (const char *name : {"path.pki", "path.etcd-pki", "path.kubelet-pki", "path.etcd-data"}) {
         const QString place = fix.distribution.places.value(QLatin1String(name));
         marks += place.isEmpty() ? QStringList() : QStringList{place};
@@ -126,9 +125,14 @@ bool needsEtcdSnapshot(const Fix &fix)
     for (const Action &action : fix.actions) {
         choices += action.file + action.command + action.touches.join(QLatin1Char('\n')) + QLatin1Char('\n');
     }
-    return fix.snapshotsEtcd || std::any_of(marks.cbegin(), marks.cend(), [&choices](const QString &mark) {
-               return choices.contains(mark);
-           });
+    // A log or a core dump may be named after a client, and a disk that it fills has no room for a snapshot.
+    QString programs = choices;
+    for (const QString &path : fix.pathValues) {
+        programs.remove(path);
+    }
+    return fix.snapshotsEtcd || programs.contains(u"etcdctl") || programs.contains(u"etcdutl")
+        || std::any_of(marks.cbegin(), marks.cend(),
+                       [&choices](const QString &mark) { return choices.contains(mark); });
 }
 
 } // namespace gordian

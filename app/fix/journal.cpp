@@ -8,6 +8,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QSaveFile>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -28,16 +29,48 @@ QString pathOf(const QString &directory, const QString &id)
     return directory + QLatin1Char('/') + id + QStringLiteral(".journal");
 }
 
-void take(FixRun &fixRun, const JournalEntry &entry)
+QByteArray lineOf(const JournalEntry &entry)
 {
-    fixRun.entries.append(entry);
-    if (entry.what == JournalEvent::State) {
-        fixRun.state = fixRunStateFromName(entry.detail).value_or(fixRun.state);
-    } else if (entry.what == JournalEvent::Opening) {
-        fixRun.state = FixRunState::Claimed;
-    } else if (entry.what == JournalEvent::Abandoned) {
-        fixRun.state = FixRunState::Planned;
+    return compactJson(JsonOf<JournalEntry>::write(entry)) + '\n';
+}
+
+std::optional<JournalEntry> entryIn(const QByteArray &line)
+{
+    const auto json = parseJsonObject(line);
+    return json && json->contains("what") ? std::optional(JsonOf<JournalEntry>::read(*json)) : std::nullopt;
+}
+
+void takeDamaged(FixRun &fixRun, const QByteArray &line)
+{
+    ++fixRun.lostRecords;
+    fixRun.isUncertain = true;
+    // Damage to a line end joins the next record to this one.
+    if (const auto next = entryIn(line.mid(line.lastIndexOf('{')))) {
+        fixRun.append(*next);
     }
+}
+
+FixRun parseFixRun(const QByteArray &text, const QString &path)
+{
+    FixRun result;
+    QByteArrayList lines = text.split('\n');
+    const QByteArray first = lines.takeFirst();
+    result.endsTorn = !lines.isEmpty() && !lines.takeLast().isEmpty();
+    if (auto plan = planFromJson(first)) {
+        result.plan = *std::move(plan);
+    } else {
+        result.plan.id = QFileInfo(path).completeBaseName();
+        result.isPlanLost = true;
+        result.state = FixRunState::Applying;
+        takeDamaged(result, first);
+    }
+    for (const QByteArray &line : std::as_const(lines)) {
+        const auto entry = entryIn(line);
+        entry ? result.append(*entry) : takeDamaged(result, line);
+    }
+    // Even a fix that never starts records that.
+    result.isUncertain = result.isUncertain || result.entries.isEmpty();
+    return result;
 }
 
 Result<FixRun> readFixRun(const QString &path)
@@ -46,26 +79,59 @@ Result<FixRun> readFixRun(const QString &path)
     if (!file.open(QIODevice::ReadOnly)) {
         return failure(ErrorCode::FileNotReadable, file.errorString(), {{QStringLiteral("path"), path}});
     }
-    const auto plan = planFromJson(file.readLine());
-    if (!plan) {
-        Error why = plan.error();
-        why.context.insert(QStringLiteral("path"), path);
-        return tl::unexpected(why);
+    return parseFixRun(file.readAll(), path);
+}
+
+std::unexpected<Error> lostPlan(const QString &path)
+{
+    return failure(ErrorCode::Malformed, QStringLiteral("the plan is damaged or from another version"),
+                   {{QStringLiteral("path"), path}});
+}
+
+std::unexpected<Error> writeFailure(const QFileDevice &file)
+{
+    const ErrorCode code = errno == ENOSPC ? ErrorCode::DiskFull : ErrorCode::FileNotWritable;
+    return failure(code, file.errorString(), {{QStringLiteral("path"), file.fileName()}});
+}
+
+/// All or nothing, so that a crash never leaves a partial plan.
+Result<void> store(const QString &path, const FixRun &fixRun)
+{
+    QByteArray text = planToJson(fixRun.plan) + '\n';
+    for (const JournalEntry &entry : fixRun.entries) {
+        text += lineOf(entry);
     }
-    FixRun result;
-    result.plan = *plan;
-    while (!file.atEnd()) {
-        const QByteArray line = file.readLine();
-        const auto json = parseJsonObject(line);
-        if (!line.endsWith('\n') || !json) {
-            break; // partially written line: that step did not run
-        }
-        take(result, JsonOf<JournalEntry>::read(*json));
+    const QString directory = QFileInfo(path).path();
+    QSaveFile file(path);
+    if (!QDir().mkpath(directory) || !file.open(QIODevice::WriteOnly | QIODevice::Unbuffered)
+        || !file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner)
+        || file.write(text) != text.size() || !file.commit()) {
+        return writeFailure(file);
     }
-    return result;
+    syncDirectory(directory);
+    return {};
+}
+
+std::unexpected<Error> alreadyKnown(const QString &path)
+{
+    return failure(ErrorCode::FileNotWritable, qt_error_string(EEXIST), {{QStringLiteral("path"), path}});
 }
 
 } // namespace
+
+void FixRun::append(const JournalEntry &entry)
+{
+    entries.append(entry);
+    if (entry.what == JournalEvent::State) {
+        state = fixRunStateFromName(entry.detail).value_or(state);
+        // Whatever was lost before, these close the matter.
+        isUncertain = isUncertain && state != FixRunState::RolledBack && state != FixRunState::Left;
+    } else if (entry.what == JournalEvent::Opening) {
+        state = FixRunState::Claimed;
+    } else if (entry.what == JournalEvent::Abandoned) {
+        state = FixRunState::Planned;
+    }
+}
 
 bool FixRun::isUnfinished() const
 {
@@ -74,7 +140,7 @@ bool FixRun::isUnfinished() const
     case FixRunState::Applied:
     case FixRunState::RolledBack:
     case FixRunState::Left:
-        return false;
+        return isUncertain;
     default:
         return true;
     }
@@ -94,88 +160,106 @@ Result<void> Journal::claim()
 Result<Journal> Journal::begin(const QString &directory, const Plan &plan)
 {
     const QString path = pathOf(directory, plan.id);
+    if (QFile::exists(path)) {
+        return alreadyKnown(path);
+    }
     Journal result(path);
-    if (!QDir().mkpath(directory)
-        || !result.m_file->open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
-                                QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
-        return failure(ErrorCode::FileNotWritable, result.m_file->errorString(),
-                       {{QStringLiteral("path"), path}});
+    FixRun fixRun;
+    fixRun.plan = plan;
+    if (auto begun = store(path, fixRun).and_then([&] { return result.load(); }); !begun) {
+        return std::unexpected<Error>(begun.error());
     }
-    result.m_fixRun.plan = plan;
-    auto written = result.claim().and_then([&] { return result.append(planToJson(plan)); });
-    if (!written) {
-        result.m_file->remove(); // drop a partial plan
-        return tl::unexpected<Error>(written.error());
-    }
-    syncDirectory(directory);
+    result.m_fixRun = fixRun; // with the secret, which is never stored
     return result;
 }
 
 Result<void> Journal::adopt(const QString &directory, const FixRun &fixRun)
 {
-    auto result = begin(directory, fixRun.plan);
-    if (!result) {
-        return tl::unexpected<Error>(result.error());
+    const QString path = pathOf(directory, fixRun.plan.id);
+    FixRun adopted = fixRun;
+    adopted.append({QDateTime::currentDateTimeUtc(), JournalEvent::Adopted, -1, {}});
+    if (!QFile::exists(path)) {
+        return store(path, adopted);
     }
-    Result<void> written;
-    for (const JournalEntry &entry : fixRun.entries) {
-        written =
-            written.and_then([&] { return result->append(compactJson(JsonOf<JournalEntry>::write(entry))); });
-    }
-    written = written.and_then([&] { return result->write(JournalEvent::Adopted); });
-    if (!written) {
-        result->m_file->remove(); // the node has a full copy
-    }
-    return written;
+    return open(directory, fixRun.plan.id).and_then([&](Journal known) {
+        return known.fixRun().isPlanLost ? known.rewrite(adopted) : alreadyKnown(path);
+    });
 }
 
-Result<Journal> Journal::resume(const QString &directory, const QString &id)
+Result<Journal> Journal::open(const QString &directory, const QString &id)
 {
     const QString path = pathOf(directory, id);
     if (!QFile::exists(path)) {
         return failure(ErrorCode::FileNotFound, {}, {{QStringLiteral("path"), path}});
     }
     Journal result(path);
-    if (!result.m_file->open(QIODevice::ReadWrite | QIODevice::Unbuffered)) {
-        return failure(ErrorCode::FileNotWritable, result.m_file->errorString(),
-                       {{QStringLiteral("path"), path}});
+    if (auto loaded = result.load(); !loaded) {
+        return std::unexpected<Error>(loaded.error());
     }
-    if (auto claimed = result.claim(); !claimed) {
-        return tl::unexpected<Error>(claimed.error());
-    }
-    // Read only now: the last lock holder may have written.
-    auto fixRun = readFixRun(path);
-    if (!fixRun) {
-        return tl::unexpected<Error>(fixRun.error());
-    }
-    result.m_fixRun = *std::move(fixRun);
-    // Truncate a partial line so the next one is intact.
-    const QByteArray text = result.m_file->readAll();
-    result.m_file->resize(text.lastIndexOf('\n') + 1);
-    result.m_file->seek(result.m_file->size());
     return result;
+}
+
+Result<Journal> Journal::resume(const QString &directory, const QString &id)
+{
+    auto result = open(directory, id);
+    if (result && result->fixRun().isPlanLost) {
+        return lostPlan(pathOf(directory, id));
+    }
+    return result;
+}
+
+Result<void> Journal::load()
+{
+    if (!m_file->open(QIODevice::ReadWrite | QIODevice::Unbuffered)) {
+        return writeFailure(*m_file);
+    }
+    return claim().transform([this] {
+        // Read only now: the last lock holder may have written.
+        const QByteArray text = m_file->readAll();
+        m_fixRun = parseFixRun(text, m_file->fileName());
+        m_length = text.lastIndexOf('\n') + 1;
+    });
+}
+
+Result<void> Journal::rewrite(const FixRun &fixRun)
+{
+    const QString path = m_file->fileName();
+    QString copy;
+    for (int number = 1; copy.isEmpty() || QFile::exists(copy); ++number) {
+        copy = path + QStringLiteral(".damaged-%1").arg(number);
+    }
+    // Windows cannot replace an open file.
+    m_file->close();
+    if (!m_file->copy(copy)) {
+        return writeFailure(*m_file);
+    }
+    return store(path, fixRun).and_then([this] { return load(); });
 }
 
 Result<void> Journal::append(const QByteArray &line)
 {
-    const qint64 before = m_file->size();
-    if (m_file->write(line + '\n') != line.size() + 1 || !syncFile(*m_file)) {
-        const ErrorCode code = errno == ENOSPC ? ErrorCode::DiskFull : ErrorCode::FileNotWritable;
-        const QString why = m_file->errorString();
-        // Later writes must not append to a partial line.
-        m_file->resize(before);
-        m_file->seek(before);
-        return failure(code, why, {{QStringLiteral("path"), m_file->fileName()}});
+    if (!m_file->isOpen()) { // resize() would still work
+        return writeFailure(*m_file);
     }
+    // A first line without its end is not torn: it is the plan, or what is left of it.
+    const QByteArray text = m_length == 0 ? '\n' + line : line;
+    const qint64 start = m_length == 0 ? m_file->size() : m_length;
+    if (!m_file->resize(start) || !m_file->seek(start) || m_file->write(text) != text.size()
+        || !syncFile(*m_file)) {
+        const auto why = writeFailure(*m_file);
+        m_file->resize(start); // its step does not run
+        return why;
+    }
+    m_length = start + text.size();
     return {};
 }
 
 Result<void> Journal::write(JournalEvent what, int action, const QString &detail)
 {
     const JournalEntry entry{QDateTime::currentDateTimeUtc(), what, action, detail};
-    auto written = append(compactJson(JsonOf<JournalEntry>::write(entry)));
+    auto written = append(lineOf(entry));
     if (written) {
-        take(m_fixRun, entry);
+        m_fixRun.append(entry);
     }
     return written;
 }
@@ -194,7 +278,11 @@ bool FixRun::has(JournalEvent what, int action) const
 
 Result<FixRun> fixRunOf(const QString &directory, const QString &id)
 {
-    return readFixRun(pathOf(directory, id));
+    auto result = readFixRun(pathOf(directory, id));
+    if (result && result->isPlanLost) {
+        return lostPlan(pathOf(directory, id));
+    }
+    return result;
 }
 
 QVector<FixRun> fixRunsIn(const QString &directory)
@@ -202,9 +290,8 @@ QVector<FixRun> fixRunsIn(const QString &directory)
     QVector<FixRun> found;
     const QStringList filter{QStringLiteral("*.journal")};
     for (const QString &file : QDir(directory).entryList(filter, QDir::Files, QDir::Name)) {
-        if (const auto fixRun = fixRunOf(directory, QFileInfo(file).completeBaseName())) {
-            found.prepend(*fixRun);
-        }
+        const QString path = QDir(directory).filePath(file);
+        found.prepend(readFixRun(path).value_or(parseFixRun({}, path)));
     }
     return found;
 }

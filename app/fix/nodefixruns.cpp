@@ -24,7 +24,8 @@ bool isId(const QString &id)
 void applyNodeRecord(FixRun &fixRun, const QString &line)
 {
     const QStringList words = line.split(QLatin1Char(' '));
-    const QDateTime at = QDateTime::fromString(words.value(0), Qt::ISODate).toUTC();
+    const QDateTime noted = QDateTime::fromString(words.value(0), Qt::ISODate).toUTC();
+    const QDateTime at = noted.isValid() ? noted : fixRun.plan.at;
     const JournalEvent what = journalEventFromName(words.value(1));
     const auto enter = [&](FixRunState state) {
         fixRun.state = state;
@@ -37,12 +38,95 @@ void applyNodeRecord(FixRun &fixRun, const QString &line)
     } else if (what == JournalEvent::Begin || what == JournalEvent::Done) {
         bool isNumber = false;
         const int action = words.value(2).toInt(&isNumber);
-        if (isNumber && action >= 0 && action < fixRun.plan.actions.size()) {
+        if (isNumber && action >= 0 && action < fixRun.plan.actions.size() && !fixRun.has(what, action)) {
             if (what == JournalEvent::Done) {
                 fixRun.entries.append({at, JournalEvent::BackedUp, action, {}});
             }
             fixRun.entries.append({at, what, action, {}});
         }
+    }
+}
+
+FixRun notedRun(const Plan &plan, const QByteArray &notes)
+{
+    FixRun result;
+    result.plan = plan;
+    result.append({plan.at, JournalEvent::Opening, -1, {}});
+    result.append({plan.at, JournalEvent::State, -1, nameOf(FixRunState::Applying)});
+    for (const QString &note : QString::fromUtf8(notes).split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
+        applyNodeRecord(result, note);
+    }
+    return result;
+}
+
+/// Only an action that has begun gets such a record.
+bool provesBeginning(const JournalEntry &entry)
+{
+    return entry.action >= 0 && entry.what != JournalEvent::Failed && entry.what != JournalEvent::Unknown;
+}
+
+bool isState(const JournalEntry &entry, FixRunState state)
+{
+    return entry.what == JournalEvent::State && entry.detail == nameOf(state);
+}
+
+bool followsAllActions(const JournalEntry &entry)
+{
+    return isState(entry, FixRunState::Verifying) || isState(entry, FixRunState::Applied);
+}
+
+/// Where a fix would have written it: the state of a step is that of its last record.
+void insertMissing(FixRun &fixRun, JournalEntry missing)
+{
+    if (fixRun.has(missing.what, missing.action)) {
+        return;
+    }
+    const auto next = std::ranges::find_if(fixRun.entries, [&](const JournalEntry &entry) {
+        return followsAllActions(entry) || isState(entry, FixRunState::RollingBack)
+            || std::pair(entry.action, entry.what) > std::pair(missing.action, missing.what);
+    });
+    if (!missing.at.isValid()) {
+        missing.at = next == fixRun.entries.end() ? QDateTime::currentDateTimeUtc() : next->at;
+    }
+    fixRun.entries.insert(next, missing);
+}
+
+/// Actions run in order.
+void insertImplied(FixRun &fixRun)
+{
+    const int count = int(fixRun.plan.actions.size());
+    int reached = -1;
+    for (const JournalEntry &entry : std::as_const(fixRun.entries)) {
+        reached =
+            followsAllActions(entry) ? count : std::max(reached, provesBeginning(entry) ? entry.action : -1);
+    }
+    for (int action = 0; action <= reached && action < count; ++action) {
+        if (fixRun.plan.actions.at(action).isDone) {
+            continue;
+        }
+        insertMissing(fixRun, {{}, JournalEvent::Begin, action, {}});
+        if (action < reached || fixRun.has(JournalEvent::Done, action)) {
+            insertMissing(fixRun, {{}, JournalEvent::BackedUp, action, {}});
+            insertMissing(fixRun, {{}, JournalEvent::Done, action, {}});
+        }
+    }
+}
+
+void completeState(FixRun &fixRun, bool isRollingBack)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const int noReturn = fixRun.plan.recovery.pointOfNoReturn;
+    if (noReturn >= 0 && fixRun.has(JournalEvent::Begin, noReturn) && !fixRun.isPastRollback()) {
+        fixRun.append({now, JournalEvent::Confirmed, -1, {}});
+    }
+    isRollingBack = isRollingBack
+        || std::ranges::contains(fixRun.entries, JournalEvent::RollingBack, &JournalEntry::what);
+    if (isRollingBack && fixRun.state < FixRunState::RollingBack) {
+        fixRun.append({now, JournalEvent::State, -1, nameOf(FixRunState::RollingBack)});
+    } else if (fixRun.hasChangedNothing() && std::ranges::any_of(fixRun.entries, provesBeginning)) {
+        fixRun.append({now, JournalEvent::State, -1, nameOf(FixRunState::Applying)});
+    } else if (fixRun.state == FixRunState::Planned && fixRun.isUncertain) {
+        fixRun.append({now, JournalEvent::Opening, -1, {}}); // it may hold the lock of a node
     }
 }
 
@@ -61,11 +145,12 @@ QVector<Error> invalidFixRunsOnNode(const QByteArray &printed)
 {
     QVector<Error> found;
     for (const QByteArray &line : printed.split('\n')) {
-        const QByteArray field = line.left(line.indexOf(' '));
-        // A line that is not a plan at all is stray process output.
-        if (QByteArray::fromBase64(field).startsWith('{')) {
-            if (const auto plan = parseStoredPlan(field); !plan) {
-                found.append(plan.error());
+        const QByteArrayList fields = line.split(' ');
+        // A line with neither a plan nor the name of one is stray process output.
+        if (QByteArray::fromBase64(fields.first()).startsWith('{') || line.endsWith("/plan.json")) {
+            if (const auto plan = parseStoredPlan(fields.first()); !plan) {
+                Error &why = found.emplace_back(plan.error());
+                why.context.insert(QStringLiteral("path"), QString::fromUtf8(fields.value(2)));
             }
         }
     }
@@ -82,21 +167,29 @@ QVector<FixRun> fixRunsOnNode(const QByteArray &printed, const Node &node)
         if (!plan || plan->recovery != RecoveryTerms() || !plan->peers.isEmpty()) {
             continue;
         }
-        FixRun result;
-        result.plan = *plan;
-        result.plan.node = node;
-        result.state = FixRunState::Applying;
-        result.entries = {{plan->at, JournalEvent::Opening, -1, {}},
-                          {plan->at, JournalEvent::State, -1, nameOf(result.state)}};
-        const QString notes = QString::fromUtf8(QByteArray::fromBase64(fields.value(1)));
-        for (const QString &note : notes.split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
-            applyNodeRecord(result, note);
-        }
-        found.append(result);
+        found.emplace_back(notedRun(*plan, QByteArray::fromBase64(fields.value(1)))).plan.node = node;
     }
     std::sort(found.begin(), found.end(),
               [](const FixRun &one, const FixRun &other) { return one.plan.id > other.plan.id; });
     return found;
+}
+
+FixRun completedFixRun(FixRun local, const QByteArrayList &notes)
+{
+    insertImplied(local);
+    bool isRollingBack = false;
+    for (int node = 0; node < notes.size(); ++node) {
+        FixRun noted = notedRun(local.plan, notes.at(node));
+        insertImplied(noted);
+        for (const JournalEntry &entry : std::as_const(noted.entries)) {
+            if (entry.action >= 0 && local.plan.actions.at(entry.action).node == node) {
+                insertMissing(local, entry);
+            }
+        }
+        isRollingBack = isRollingBack || noted.state == FixRunState::RollingBack;
+    }
+    completeState(local, isRollingBack);
+    return local;
 }
 
 } // namespace gordian

@@ -3,7 +3,7 @@
 #pragma once
 
 // Fixes recorded on a node, each as a plan and the journal next to its backups. Used when the workstation
-// that started a fix is lost. A pure function; any thread.
+// that started a fix, or a part of its journal, is lost. Pure functions; any thread.
 
 #include "fix/journal.h"
 
@@ -14,5 +14,9 @@ namespace gordian {
 QVector<FixRun> fixRunsOnNode(const QByteArray &printed, const Node &node);
 /// Why other fixes in the output were skipped: an unreported fix would stay half applied forever.
 QVector<Error> invalidFixRunsOnNode(const QByteArray &printed);
+
+/// `local` with the records that it lacks: those that later ones imply, and those in `notes`, the output of
+/// gr_notes on each of Plan::nodes() (untrusted). A node speaks only for its own actions.
+FixRun completedFixRun(FixRun local, const QByteArrayList &notes);
 
 } // namespace gordian

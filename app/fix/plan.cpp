@@ -194,11 +194,11 @@ Result<Plan> planFromJson(const QByteArray &json)
 {
     const auto object = parseJsonObject(json);
     if (!object) {
-        return tl::unexpected<Error>(object.error());
+        return std::unexpected<Error>(object.error());
     }
     const auto record = nodeFromJson(valueAt(*object, "node"));
     if (!record) {
-        return tl::unexpected<Error>(record.error());
+        return std::unexpected<Error>(record.error());
     }
     Plan result = JsonOf<Plan>::read(*object);
     result.node = record->node;

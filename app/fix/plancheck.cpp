@@ -53,7 +53,7 @@ QString validateKinds(const Action &action)
     const bool isKnown = isBetween(int(action.kind), 0, int(Action::Kind::Command))
         && isBetween(int(action.format), 0, int(TextFormat::Json))
         && std::all_of(action.changes.cbegin(), action.changes.cend(), [](const TextChange &change) {
-                             return isBetween(int(change.kind), 0, int(TextChange::Kind::Revert));
+                             return isBetween(int(change.kind), 0, int(TextChange::Kind::Regenerate));
                          });
     if (!isKnown) {
         return QStringLiteral("unknown kind");

@@ -15,6 +15,13 @@ bool isIdle(const Plan &part)
     return part.refusals.size() == 1 && part.refusals.first().refusalReason == RefusalReason::NothingToDo;
 }
 
+/// What follows the first stage only completes it, like a restart, unless it writes files of its own.
+bool isNeededByItself(const Plan &part)
+{
+    const auto writesFiles = [](const Action &action) { return !action.touches.isEmpty(); };
+    return !isIdle(part) && (part.fix.stage == 0 || std::ranges::any_of(part.fix.actions, writesFiles));
+}
+
 LocalizedText withNodeName(LocalizedText text, const Node &node)
 {
     for (QString &sentence : text.byLanguage) {
@@ -59,9 +66,7 @@ void addPart(Plan &plan, const Plan &part, bool namesNodes)
 Plan joinedPlan(QVector<Plan> parts)
 {
     const Plan first = parts.first();
-    // What follows the first stage only completes it.
-    const auto isFirstStageBusy = [](const Plan &part) { return part.fix.stage == 0 && !isIdle(part); };
-    if (parts.size() == 1 || std::ranges::none_of(parts, isFirstStageBusy)) {
+    if (parts.size() == 1 || std::ranges::none_of(parts, isNeededByItself)) {
         return first;
     }
     parts.removeIf(isIdle);

@@ -94,6 +94,10 @@ Votes votesWithout(const QString &node, const Diagnosis &diagnosis)
         const qint64 answering = maxFactValue(diagnosis, QStringLiteral("etcd.members-answering"));
         return {members - learners, std::max<qint64>(others.size(), answering - learners - 1)};
     }
+    // A member that keeps restarting may answer nothing, but its records still name the others.
+    if (reports(diagnosis, node, u"etcd.membership", QStringLiteral("alone"))) {
+        return {1, 0};
+    }
     // Metrics need no certificate. They list every peer, including learners and unreachable members.
     const qint64 peers = maxFactValue(diagnosis, QStringLiteral("etcd.peer-count"));
     const bool isAlone = others.isEmpty() && reports(diagnosis, node, u"etcd.leading-metric", qint64(1));

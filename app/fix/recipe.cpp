@@ -170,6 +170,11 @@ Recipe toVerifyRollback(const FixRun &fixRun)
 
 } // namespace
 
+Recipe recipeToCatchUp(const FixRun &fixRun)
+{
+    return onEveryNode(fixRun, {Do::CheckPrivileges, Do::ReadNotes}) + Recipe{{Do::CompleteJournal}};
+}
+
 Recipe recipeToApply(const FixRun &fixRun)
 {
     Recipe result = onEveryNode(fixRun, {Do::CheckPrivileges});
@@ -201,15 +206,17 @@ Recipe recipeToRollBack(const FixRun &fixRun)
         return {};
     }
     Recipe result = onEveryNode(fixRun, {Do::CheckPrivileges, Do::Reclaim, Do::RecordRollingBack});
+    Recipe followUps;
     bool isIrreversible = false;
     for (int i = int(fixRun.plan.actions.size()) - 1; i >= 0; --i) {
         if (fixRun.has(JournalEvent::Begin, i)) {
-            result += onNode(toRollBack(fixRun, i), fixRun.plan.actions.at(i).node);
+            (fixRun.plan.actions.at(i).action.isFollowUp ? followUps : result) +=
+                onNode(toRollBack(fixRun, i), fixRun.plan.actions.at(i).node);
         }
         isIrreversible = isIrreversible
             || (fixRun.plan.actions.at(i).action.isIrreversible && fixRun.has(JournalEvent::BackedUp, i));
     }
-    return result + toRestoreUnits(fixRun) + toVerifyRollback(fixRun)
+    return result + toRestoreUnits(fixRun) + followUps + toVerifyRollback(fixRun)
         + onEveryNode(
                fixRun,
                {isIrreversible || fixRun.plan.isRecovery() ? Do::EndKeepBackups : Do::EndDeleteBackups});

@@ -17,6 +17,8 @@ struct Instruction {
 public:
     enum class Kind {
         CheckPrivileges, ///< every time: privileges can be revoked
+        ReadNotes, ///< the node's journal, which may have what the workstation's has lost
+        CompleteJournal,
         RecordStart,
         CheckPaths, ///< all up front: never start a fix that cannot finish
         Claim,
@@ -73,6 +75,8 @@ public:
 
 using Recipe = QVector<Instruction>;
 
+/// Completes the journal from the nodes. Changes nothing on them.
+Recipe recipeToCatchUp(const FixRun &fixRun);
 /// From the beginning, or from where the journal ends.
 Recipe recipeToApply(const FixRun &fixRun);
 /// Rolls back started actions in reverse order, units last, and verifies that the services are up again.

@@ -9,11 +9,26 @@
 
 namespace gordian {
 
+namespace {
+
+/// Until the nodes are asked, any action may have begun.
+FixRun furthestPossible(FixRun fixRun)
+{
+    for (int action = 0; fixRun.isUncertain && action < fixRun.plan.actions.size(); ++action) {
+        if (!fixRun.plan.actions.at(action).isDone) {
+            fixRun.append({{}, JournalEvent::Begin, action, {}});
+        }
+    }
+    return fixRun;
+}
+
+} // namespace
+
 QVector<RollbackStep> rollbackSteps(const FixRun &fixRun)
 {
     using Kind = RollbackStep::Kind;
     QVector<RollbackStep> steps;
-    for (const Instruction &instruction : recipeToRollBack(fixRun)) {
+    for (const Instruction &instruction : recipeToRollBack(furthestPossible(fixRun))) {
         const int action = instruction.action;
         PlannedAction planned = fixRun.plan.actions.value(action);
         if (instruction.kind == Instruction::Kind::BeginRollback && planned.action.isIrreversible) {

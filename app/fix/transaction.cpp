@@ -7,6 +7,7 @@
 #include "fix/agentcall.h"
 #include "fix/download.h"
 #include "fix/log.h"
+#include "fix/nodefixruns.h"
 #include "fix/upload.h"
 #include "guard/secretfilter.h"
 
@@ -116,6 +117,30 @@ Transaction::Transaction(QVector<NodeShell *> shells, Journal &journal, QObject 
     }
 }
 
+void Transaction::catchUp()
+{
+    m_notes.clear();
+    m_recipe = recipeToCatchUp(fixRun());
+    next();
+}
+
+void Transaction::completeJournal()
+{
+    const FixRun completed = completedFixRun(fixRun(), m_notes);
+    const bool isWhole = !fixRun().isDamaged() && completed.entries.size() == fixRun().entries.size();
+    if (!isWhole && !m_journal.rewrite(completed)) {
+        m_applyError = FixRunError{FixErrorCode::JournalFailed, -1, 0, {}};
+        end();
+        return;
+    }
+    for (int i = 0; i < m_states.size(); ++i) {
+        if (m_states.at(i) == ActionState::Waiting && fixRun().has(JournalEvent::Done, i)) {
+            show(i, ActionState::Done);
+        }
+    }
+    emit caughtUp();
+}
+
 void Transaction::apply(const QString &confirmation)
 {
     m_confirmation = confirmation;
@@ -155,6 +180,10 @@ void Transaction::perform(const Instruction &instruction)
     qCInfo(fixLog, "%s: %s", qUtf8Printable(fixRun().plan.id), qUtf8Printable(textOf(instruction)));
     if (instruction.kind == Do::Confirm && m_confirmation != fixRun().plan.recovery.confirmation) {
         end(true);
+        return;
+    }
+    if (instruction.kind == Do::CompleteJournal) {
+        completeJournal();
         return;
     }
     if (instruction.kind == Do::Download || instruction.kind == Do::Upload) {
@@ -240,6 +269,9 @@ std::optional<FixRunError> Transaction::eval(const Instruction &instruction, con
     switch (instruction.kind) {
     case Do::CheckPrivileges:
         return errorForMissing(said);
+    case Do::ReadNotes:
+        m_notes.append(reply.output);
+        return trouble;
     case Do::Claim:
         if (trouble && trouble->trouble == FixErrorCode::CommandFailed) {
             trouble->trouble = FixErrorCode::NoDiskSpace;
@@ -378,6 +410,11 @@ void Transaction::handleVerification(const Instruction &instruction, const Agent
 void Transaction::fail(const FixRunError &trouble)
 {
     (m_isRollingBack && m_applyError ? m_rollbackError : m_applyError) = trouble;
+    // Nothing may be decided from a journal that is possibly incomplete.
+    if (!m_recipe.isEmpty() && m_recipe.last().kind == Do::CompleteJournal) {
+        end();
+        return;
+    }
     write(JournalEvent::Failed, trouble.action, trouble.detail);
     if (trouble.action >= 0) {
         show(trouble.action, ActionState::Failed);

@@ -25,6 +25,8 @@ public:
     /// One shell for each of Plan::nodes().
     Transaction(QVector<NodeShell *> shells, Journal &journal, QObject *parent = nullptr);
 
+    /// Adds to the journal what only the nodes still know. Emits caughtUp(), or finished() with the error.
+    void catchUp();
     /// Starts, or resumes after an interruption. On failure, a fix rolls back and a recovery pauses. A
     /// recovery also pauses at its point of no return, unless `confirmation` matches.
     void apply(const QString &confirmation = {});
@@ -33,6 +35,7 @@ public:
     void stop() { m_stopRequested = true; }
 
 signals:
+    void caughtUp();
     void stateChanged(gordian::FixRunState state);
     void actionChanged(int action, gordian::ActionState state);
     /// Seconds healthy so far, and seconds required.
@@ -48,6 +51,7 @@ private:
     std::optional<FixRunError> eval(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRollback(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRestore(const Instruction &instruction, const AgentReply &reply);
+    void completeJournal();
     void transfer(bool isUpload);
     void handleVerification(const Instruction &instruction, const AgentReply &reply);
     void fail(const FixRunError &trouble);
@@ -63,6 +67,7 @@ private:
     QVector<NodeShell *> m_shells;
     QString m_confirmation;
     QByteArray m_outbox;
+    QByteArrayList m_notes; ///< by node
     Journal &m_journal;
     Recipe m_recipe; ///< remaining steps
     QVector<ActionState> m_states;

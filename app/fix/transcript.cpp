@@ -3,6 +3,7 @@
 
 #include "fix/transcript.h"
 
+#include "core/fixing/workaround.h"
 #include "core/text/shellquote.h"
 
 #include <QRegularExpression>
@@ -57,6 +58,8 @@ FixRunStep stepOf(const PlannedAction &planned)
     return result;
 }
 
+} // namespace
+
 QVector<Prediction> predicted(const QStringList &findings, const Plan &plan)
 {
     QVector<Prediction> result;
@@ -65,8 +68,6 @@ QVector<Prediction> predicted(const QStringList &findings, const Plan &plan)
     }
     return result;
 }
-
-} // namespace
 
 QString changeOf(const PlannedAction &planned)
 {
@@ -124,6 +125,7 @@ FixRunRecord transcriptOf(const FixRun &fixRun, const QString &node)
     result.fix = plan.fix.id;
     result.title = plan.fix.title;
     result.effect = plan.fix.effect;
+    result.isWorkaround = isWorkaround(plan.fix);
     for (const LocalizedText &warning : plan.recovery.warnings) {
         for (auto [language, text] : result.effect.byLanguage.asKeyValueRange()) {
             text += u' ' + warning.in(language);

@@ -25,4 +25,7 @@ ShellText splitFunctions(const QString &shell);
 /// The rollback command with discovered values filled in; empty if none exists or is needed.
 QString rollbackTextOf(const PlannedAction &planned);
 
+/// These findings of `plan`, with what they said when it was made.
+QVector<Prediction> predicted(const QStringList &findings, const Plan &plan);
+
 } // namespace gordian

@@ -196,12 +196,13 @@ Result<NodeList> nodesFromAnsible(const QByteArray &text, const QString &path)
 {
     try {
         const Result<Inventory> read =
-            isYaml(text, path) ? yamlTree(text).map(readYaml) : readIni(QString::fromUtf8(text));
-        return read.map([&](const Inventory &inventory) { return nodesOf(inventory, AnsibleFiles(path)); });
+            isYaml(text, path) ? soleYamlTree(text).transform(readYaml) : readIni(QString::fromUtf8(text));
+        return read.transform(
+            [&](const Inventory &inventory) { return nodesOf(inventory, AnsibleFiles(path)); });
     } catch (const Refused &stopped) {
-        return tl::unexpected(stopped.error);
+        return std::unexpected(stopped.error);
     } catch (const YAML::Exception &problem) {
-        return tl::unexpected(yamlError(problem));
+        return std::unexpected(yamlError(problem));
     }
 }
 

@@ -10,28 +10,39 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace gordian {
 
 namespace {
 
 constexpr qint64 kMaxVarsFileSize = 1024 * 1024;
 
-QByteArray readVarsFile(const QString &path)
+using Why = SkippedHost::Why;
+
+/// In the order in which Ansible tries them. It reads only the first that exists.
+constexpr const char *kSuffixes[] = {"", ".yml", ".yaml", ".json"};
+
+Result<QByteArray> readVarsFile(const QString &path)
 {
     QFile file(path);
-    return openForReading(file)
-        .and_then([&] { return readAtMost(file, kMaxVarsFileSize); })
-        .value_or(QByteArray());
+    return openForReading(file).and_then([&] { return readAtMost(file, kMaxVarsFileSize); });
 }
 
-QMultiHash<QString, QString> indexOf(const QString &directory)
+Why whyOf(const Error &error)
 {
-    static const QRegularExpression suffix(QStringLiteral(R"(\.(?:ya?ml|json)$)"));
-    QMultiHash<QString, QString> index;
-    for (const QFileInfo &entry : QDir(directory).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot)) {
-        index.insert(entry.fileName().remove(suffix), entry.filePath());
-    }
-    return index;
+    return error.code == ErrorCode::TooLarge ? Why::OversizedFile
+        : error.code == ErrorCode::Malformed ? Why::InvalidFile
+                                             : Why::UnreadableFile;
+}
+
+/// By convention, such a file holds only the secrets, and the other files of its directory refer to them:
+/// https://docs.ansible.com/ansible/latest/tips_tricks/ansible_tips_tricks.html
+bool isNamedForSecrets(const QString &relativePath)
+{
+    static const QRegularExpression words(QStringLiteral("vault|secret|pass|cred|crypt"),
+                                          QRegularExpression::CaseInsensitiveOption);
+    return relativePath.section(u'/', 2).contains(words);
 }
 
 } // namespace
@@ -61,6 +72,9 @@ Variables variablesIn(const YAML::Node &map)
             variables.insert(QString::fromStdString(entry.first.Scalar()),
                              value.size() <= kMaxValueLength ? QString::fromStdString(value)
                                                              : QStringLiteral("{{ ... }}"));
+        } else if (given.IsNull() && entry.first.IsScalar() && entry.first.Scalar().starts_with("ansible_")) {
+            variables.insert(QString::fromStdString(entry.first.Scalar()),
+                             QString()); // hides an inherited value
         }
     }
     return variables;
@@ -73,8 +87,6 @@ AnsibleFiles::AnsibleFiles(const QString &inventory)
     }
     QDir directory = QFileInfo(inventory).absoluteDir();
     m_own = directory.path();
-    m_groups = indexOf(m_own + QStringLiteral("/group_vars"));
-    m_hosts = indexOf(m_own + QStringLiteral("/host_vars"));
     // Stop at a world-writable directory: Ansible ignores ansible.cfg there too.
     for (int level = 0; level < 3
          && (QDir::separator() != u'/' || !QFileInfo(directory.path()).permission(QFile::WriteOther));
@@ -92,27 +104,86 @@ bool AnsibleFiles::isInVariablesDirectory(const QString &path) const
     return target.startsWith(u"group_vars/") || target.startsWith(u"host_vars/");
 }
 
-Variables AnsibleFiles::read(const Index &index, const QString &name) const
+Variables AnsibleFiles::skip(const QString &path, Why why)
 {
-    QStringList files;
-    for (const QString &place : index.values(name)) {
-        files.append(place);
-        for (const QFileInfo &within : QDir(place).entryInfoList(QDir::Files)) {
-            files.append(within.filePath());
+    const SkippedHost file{QDir(m_own).relativeFilePath(path), why, {}};
+    if (!m_skipped.contains(file)) {
+        m_skipped.append(file);
+    }
+    return {{why == Why::LinkedFile        ? kUnreadLink
+                 : why == Why::SecretsFile ? kUnreadSecrets
+                                           : kUnreadFile,
+             file.name}};
+}
+
+Variables AnsibleFiles::read(const QString &directory, const QString &name)
+{
+    const QFileInfo parent(m_own + u'/' + directory);
+    if (m_own.isEmpty() || name.isEmpty() || name.startsWith(u'.') || name.contains(u'/')
+        || name.contains(u'\\')) {
+        return {};
+    }
+    if (parent.isDir() ? !parent.isReadable() || !parent.isExecutable() : parent.isSymLink()) {
+        return skip(parent.filePath(), Why::UnreadableFile);
+    }
+    for (const char *suffix : kSuffixes) {
+        const QFileInfo entry(parent.filePath() + u'/' + name + QLatin1String(suffix));
+        if (entry.exists() || entry.isSymLink()) {
+            QSet<QString> seen;
+            return entry.isDir() ? readDirectory(entry.filePath(), seen) : readFile(entry.filePath());
         }
     }
-    files.sort();
+    return {};
+}
+
+/// Like Ansible: with subdirectories, by name, and without hidden files, backups or other formats.
+Variables AnsibleFiles::readDirectory(const QString &path, QSet<QString> &seen)
+{
+    const QFileInfo directory(path);
+    if (!isInVariablesDirectory(path) || seen.contains(directory.canonicalFilePath())) {
+        return skip(path, Why::LinkedFile);
+    }
+    if (!directory.isReadable() || !directory.isExecutable()) {
+        return skip(path, Why::UnreadableFile);
+    }
+    seen.insert(directory.canonicalFilePath());
     Variables variables;
-    for (const QString &file : std::as_const(files)) {
-        if (!isInVariablesDirectory(file)) {
-            return {{kUnreadLink, QDir(m_own).relativeFilePath(file)}};
+    for (const QFileInfo &entry :
+         QDir(path).entryInfoList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot, QDir::Name)) {
+        const QString suffix = entry.suffix().isEmpty() ? QString() : QString(u'.' + entry.suffix());
+        if (entry.fileName().endsWith(u'~')) {
+            continue;
         }
-        variables.insert(yamlTree(readVarsFile(file)).map(variablesIn).value_or(Variables()));
+        if (entry.isDir() && suffix.isEmpty()) {
+            variables.insert(readDirectory(entry.filePath(), seen));
+        } else if (!entry.isDir() && std::ranges::contains(kSuffixes, suffix, [](const char *each) {
+                       return QLatin1String(each);
+                   })) {
+            variables.insert(readFile(entry.filePath()));
+        }
     }
     return variables;
 }
 
-Variables AnsibleFiles::defaults() const
+Variables AnsibleFiles::readFile(const QString &path)
+{
+    if (!isInVariablesDirectory(path)) {
+        return skip(path, Why::LinkedFile);
+    }
+    const Result<QByteArray> text = readVarsFile(path);
+    if (text && text->startsWith("$ANSIBLE_VAULT;")) {
+        return skip(path,
+                    isNamedForSecrets(QDir(m_own).relativeFilePath(path)) ? Why::SecretsFile
+                                                                          : Why::EncryptedFile);
+    }
+    const Result<YAML::Node> tree = text.and_then(soleYamlTree);
+    if (!tree || !(tree->IsMap() || tree->IsNull())) {
+        return skip(path, tree ? Why::InvalidFile : whyOf(tree.error()));
+    }
+    return variablesIn(*tree);
+}
+
+Variables AnsibleFiles::defaults()
 {
     static const QHash<QString, QString> meant{
         {QStringLiteral("remote_user"), QStringLiteral("ansible_ssh_user")},
@@ -126,10 +197,13 @@ Variables AnsibleFiles::defaults() const
     Variables settings;
     const QString file = found(QStringLiteral("ansible.cfg"));
     if (QDir::isAbsolutePath(file) && QFileInfo(file).isSymLink()) {
-        return {{kUnreadLink, QFileInfo(file).fileName()}};
+        return skip(file, Why::LinkedFile);
     }
-    for (const QByteArray &line :
-         (QDir::isAbsolutePath(file) ? readVarsFile(file) : QByteArray()).split('\n')) {
+    const Result<QByteArray> text = QDir::isAbsolutePath(file) ? readVarsFile(file) : QByteArray();
+    if (!text) {
+        return skip(file, whyOf(text.error()));
+    }
+    for (const QByteArray &line : text->split('\n')) {
         assign(QString::fromUtf8(line).section(QStringLiteral(" ;"), 0, 0), settings);
     }
     Variables variables{{QStringLiteral("inventory_dir"), m_own}};

@@ -61,7 +61,7 @@ QStringList sorted(const QSet<QString> &names)
 }
 
 /// The groups in `direct` and all their ancestors, in Ansible's variable precedence order: outermost first,
-/// then by name.
+/// then by priority and name.
 QStringList withParents(const Inventory &inventory, const QHash<QString, int> &depths,
                         const QStringList &direct)
 {
@@ -79,8 +79,11 @@ QStringList withParents(const Inventory &inventory, const QHash<QString, int> &d
     if (!known.contains(QStringLiteral("all"))) {
         groups.append(QStringLiteral("all"));
     }
-    std::ranges::sort(groups, {},
-                      [&](const QString &group) { return std::pair(depths.value(group), group); });
+    std::ranges::sort(groups, {}, [&](const QString &group) {
+        const QString priority = inventory.groupVariables.value(group).value(
+            QStringLiteral("ansible_group_priority"), QStringLiteral("1"));
+        return std::tuple(depths.value(group), priority.toInt(), group);
+    });
     return groups;
 }
 
@@ -111,7 +114,7 @@ struct InheritedVars {
 
 class InheritanceCache {
 public:
-    InheritanceCache(const Inventory &inventory, const AnsibleFiles &files)
+    InheritanceCache(const Inventory &inventory, AnsibleFiles &files)
         : m_inventory(inventory),
           m_files(files),
           m_depths(depthsOf(inventory)),
@@ -126,15 +129,22 @@ public:
             return {};
         }
         Variables variables = of(host).variables;
-        if (const quint16 port = parseEndpoint(host).port; port != 0) {
-            variables.insert(QStringLiteral("ansible_port"), QString::number(port));
+        const Endpoint written = parseEndpoint(host);
+        if (written.port != 0) {
+            variables.insert(QStringLiteral("ansible_port"), QString::number(written.port));
         }
         if (!m_hostFiles.contains(host)) {
-            m_hostFiles.insert(host, m_files.ofHost(host));
+            m_hostFiles.insert(host, m_files.ofHost(written.port != 0 ? written.host : host));
         }
         count(m_inventory.hosts.value(host).size() + m_hostFiles.value(host).size());
         variables.insert(m_inventory.hosts.value(host));
         variables.insert(m_hostFiles.value(host));
+        // The address of a host can be one of its own secrets.
+        if (m_hostFiles.value(host).contains(kUnreadSecrets)
+            && !variables.contains(QStringLiteral("ansible_host"))
+            && !variables.contains(QStringLiteral("ansible_ssh_host"))) {
+            variables.insert(kUnreadFile, variables.value(kUnreadSecrets));
+        }
         variables.insert(QStringLiteral("inventory_hostname"), host);
         variables.insert(QStringLiteral("inventory_hostname_short"), host.section(u'.', 0, 0));
         return variables;
@@ -194,7 +204,7 @@ private:
     }
 
     const Inventory &m_inventory;
-    const AnsibleFiles &m_files;
+    AnsibleFiles &m_files;
     const QHash<QString, int> m_depths;
     const Variables m_defaults;
     QHash<QString, Variables> m_hostFiles;
@@ -213,13 +223,14 @@ void routeViaBastion(QVector<Node> &nodes)
         if (bastion != nodes.end() && node.role != NodeRole::Unknown && &node != &*bastion
             && !hasProxyRoute(node)) {
             node.jumps = {bastion->endpoint};
+            node.blockedBy = node.blockedBy.isEmpty() ? bastion->blockedBy : node.blockedBy;
         }
     }
 }
 
 } // namespace
 
-NodeList nodesOf(const Inventory &inventory, const AnsibleFiles &files)
+NodeList nodesOf(const Inventory &inventory, AnsibleFiles files)
 {
     InheritanceCache inheritance(inventory, files);
     const TemplateContext templateContext{[&](const QString &host) { return inheritance.variablesOf(host); },
@@ -255,6 +266,7 @@ NodeList nodesOf(const Inventory &inventory, const AnsibleFiles &files)
         }
         return isJumpHost;
     });
+    list.leftOut = files.skipped() + list.leftOut; // first, since a display may cut the list
     return list;
 }
 

@@ -51,6 +51,6 @@ struct Inventory {
     }
 };
 
-NodeList nodesOf(const Inventory &inventory, const AnsibleFiles &files);
+NodeList nodesOf(const Inventory &inventory, AnsibleFiles files);
 
 } // namespace gordian

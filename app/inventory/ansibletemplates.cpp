@@ -131,8 +131,13 @@ Resolver::Value Resolver::term(const QString &written, const Variables &variable
 
 Resolver::Value Resolver::variable(const QString &name, const Variables &variables)
 {
+    // A file that was not read may set or override it.
+    if (variables.contains(kUnreadLink) || variables.contains(kUnreadFile)) {
+        return {};
+    }
     if (!variables.contains(name)) {
-        return {std::nullopt, true};
+        return {std::nullopt,
+                !variables.contains(kUnreadSecrets) || !name.contains(u"vault", Qt::CaseInsensitive)};
     }
     return {mayRead(name) ? text(variables.value(name), variables) : std::nullopt};
 }

@@ -66,7 +66,7 @@ public:
     {
         for (const char *name : names) {
             const auto written = m_variables.constFind(QLatin1String(name));
-            if (written == m_variables.cend()) {
+            if (written == m_variables.cend() || written->isNull()) {
                 continue;
             }
             QStringList unread;
@@ -85,7 +85,7 @@ public:
     void takeArguments(const char *name)
     {
         const auto words = shellWords(value({name}));
-        const auto line = words ? readSshLine(*words, m_node) : tl::unexpected(QString());
+        const auto line = words ? readSshLine(*words, m_node) : std::unexpected(QString());
         if (line) {
             m_node = line->node;
         } else {
@@ -123,8 +123,10 @@ bool applyConnection(const Variables &variables, const TemplateContext &template
 {
     ConnectionReader reader(variables, templateContext, node);
     reader.block(nonSshConnection(variables));
-    if (variables.contains(kUnreadLink)) {
-        reader.block(kUnreadLink + variables.value(kUnreadLink));
+    for (const QLatin1String unread : {kUnreadLink, kUnreadFile}) {
+        if (variables.contains(unread)) {
+            reader.block(unread + variables.value(unread));
+        }
     }
     QString host = reader.value({"ansible_host", "ansible_ssh_host"});
     if (variables.value(QStringLiteral("ansible_connection")).section(u'.', -1) == QLatin1String("local")) {

@@ -15,6 +15,9 @@ using Variables = QMap<QString, QString>;
 
 /// Set in place of the variables of a file that was not read; its value is the file. Blocks the node.
 inline constexpr QLatin1String kUnreadLink("symbolic link: ");
+inline constexpr QLatin1String kUnreadFile("unread variables: ");
+/// Likewise for an encrypted file of secrets, but blocks only the templates that refer to a vault.
+inline constexpr QLatin1String kUnreadSecrets("unread secrets: ");
 
 /// Adds "name=value" to `variables`; false: invalid.
 bool assign(const QString &assignment, Variables &variables);

@@ -95,7 +95,7 @@ Result<NodeList> nodesFromSshConfig(const QString &path)
     const QStringList hosts = file == own ? configuredHosts(file)
                                           : SshConfig::readUntrusted(file).value_or(SshConfig()).hostNames();
     if (hosts.size() > kMaxNodes) {
-        return tl::unexpected(tooLarge(file, QStringLiteral("nodes"), kMaxNodes));
+        return std::unexpected(tooLarge(file, QStringLiteral("nodes"), kMaxNodes));
     }
     for (const QString &host : hosts) {
         Node node;
@@ -126,10 +126,11 @@ static Result<NodeList> nodesFromText(const QByteArray &text, const QString &pat
     }
     const bool isMarked = hasAnsibleMarkers(text);
     const bool isAnsibleFile = isMarked || hasAnsibleFileName(path);
-    auto nodes = isAnsibleFile ? nodesFromAnsible(text, path)
-                               : nodesFromLines(QString::fromUtf8(text)).map([](const QVector<Node> &lines) {
-                                     return NodeList{lines, {}};
-                                 });
+    auto nodes = isAnsibleFile
+        ? nodesFromAnsible(text, path)
+        : nodesFromLines(QString::fromUtf8(text)).transform([](const QVector<Node> &lines) {
+              return NodeList{lines, {}};
+          });
     if (!nodes) {
         return nodes;
     }
@@ -151,7 +152,7 @@ Result<NodeList> nodesFromFile(const QString &path)
     }
     QFile file(path);
     if (auto opened = openForReading(file); !opened) {
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     }
     auto nodes = readAtMost(file, kMaxInventorySize).and_then([&](const QByteArray &text) {
         return nodesFromText(Utf8Text().take(text), path);

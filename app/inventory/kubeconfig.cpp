@@ -69,20 +69,20 @@ Result<NodeList> nodesFromKubeconfig(const QByteArray &text)
 {
     const auto root = yamlTree(text);
     if (!root) {
-        return tl::unexpected(root.error());
+        return std::unexpected(root.error());
     }
     try {
         NodeList list;
         const QString current = currentCluster(*root);
         for (const YAML::Node &cluster : (*root)["clusters"]) {
             if (list.nodes.size() + list.leftOut.size() == kMaxNodes) {
-                return tl::unexpected(tooManyNodes(cluster.Mark().line + 1));
+                return std::unexpected(tooManyNodes(cluster.Mark().line + 1));
             }
             addCluster(cluster, current, list);
         }
         return list;
     } catch (const YAML::Exception &problem) {
-        return tl::unexpected(yamlError(problem));
+        return std::unexpected(yamlError(problem));
     }
 }
 

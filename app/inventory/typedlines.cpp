@@ -70,7 +70,7 @@ Result<QVector<Node>> nodesOfLine(const QString &line, int number)
         auto node = nodeFromSshCommand(line);
         if (!node) {
             node.error().context.insert(QStringLiteral("line"), QString::number(number));
-            return tl::unexpected(node.error());
+            return std::unexpected(node.error());
         }
         return QVector<Node>{*node};
     }
@@ -85,14 +85,14 @@ Result<QVector<Node>> nodesOfLine(const QString &line, int number)
         node.endpoint = parseEndpoint(word);
         node.name = node.endpoint.host;
         if (node.name.isEmpty() || (words.size() == 1 && !isHostName(node.name))) {
-            return tl::unexpected(isSentence(nodes, line) ? prose(number) : noAddress(word, line, number));
+            return std::unexpected(isSentence(nodes, line) ? prose(number) : noAddress(word, line, number));
         }
         nodes.append(node);
         if (nodes.size() > kMaxNodes) {
-            return tl::unexpected(tooManyNodes(number));
+            return std::unexpected(tooManyNodes(number));
         }
     }
-    return isSentence(nodes, line) ? tl::unexpected(prose(number)) : Result<QVector<Node>>(nodes);
+    return isSentence(nodes, line) ? std::unexpected(prose(number)) : Result<QVector<Node>>(nodes);
 }
 
 /// Passes each line with content to `take` until it returns false. A trailing backslash continues a line.
@@ -114,7 +114,7 @@ template <typename Consumer> void readLines(const QString &text, Consumer take)
         auto nodes = nodesOfLine(said, number);
         count += nodes ? nodes->size() : 0;
         if (!take(
-                TypedLine{line, number, count > kMaxNodes ? tl::unexpected(tooManyNodes(number)) : nodes})) {
+                TypedLine{line, number, count > kMaxNodes ? std::unexpected(tooManyNodes(number)) : nodes})) {
             return;
         }
     }

@@ -85,7 +85,7 @@ LoadedKnowledge KnowledgeBase::load(const QVector<PackSource> &builtIn, const QV
     loader.problems().findLines(sources);
     const QVector<PackProblem> &problems = loader.problems().all();
     if (loader.problems().hasErrors()) {
-        return {tl::unexpected<Error>(errorOf(problems)), problems};
+        return {std::unexpected<Error>(errorOf(problems)), problems};
     }
     return {std::move(loader.knowledge()), problems};
 }

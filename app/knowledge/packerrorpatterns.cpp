@@ -35,7 +35,7 @@ QStringList placeholdersOf(const ErrorPattern &pattern)
 {
     const auto ofProblem =
         QStringLiteral(" object name namespace field actual expected detail amount limit related "
-                       "container machine workload pod count status");
+                       "container machine workload pod count fix run status");
     const bool hasNamedValues =
         !pattern.problem.isEmpty() || !pattern.fact.isEmpty() || pattern.kind == ErrorPattern::Kind::Change;
     return patternGroups(pattern.pattern)

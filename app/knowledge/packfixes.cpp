@@ -207,6 +207,7 @@ void readCommand(const Cursor &at, Action &action)
     action.command = at.lines("run");
     action.undo = linesOf(at, "undo");
     action.was = linesOf(at, "was");
+    action.targets = linesOf(at, "targets");
     action.touches = at.texts("touches");
     action.isIrreversible = at.flag("irreversible", false);
     action.isGuarded = at.flag("guarded", false);
@@ -275,7 +276,7 @@ bool isAction(const Cursor &at)
                       "edit",     "format",         "changes", "place",      "content", "mode",
                       "setAside", "unit",           "do",      "run",        "undo",    "was",
                       "touches",  "irreversible",   "ifThere", "replacedBy", "api",     "field",
-                      "guarded",  "onControlPlane", "revert"});
+                      "guarded",  "onControlPlane", "revert",  "targets",    "each"});
 }
 
 Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions)
@@ -300,28 +301,38 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
     result.text = templates().sentence(at, "text", Presence::Required, conditions);
     result.risk = templates().sentence(at, "risk", Presence::Optional, conditions);
     result.check = linesOf(at, "check");
+    result.eachFact = at.text("each");
+    if (!result.eachFact.isEmpty()) {
+        m_notes.references.append({Reference::Kind::Fact, result.eachFact, at.child("each").place()});
+    }
     result.seconds = at.integer("seconds", result.seconds, 1, kMaxActionSeconds);
     return result;
 }
 
 void PackLoader::readSettings(const Cursor &at)
 {
-    if (!at.object({"id", "title", "protected", "in", "known", "obsolete", "renamed"})) {
+    if (!at.object({"id", "title", "protected", "in", "known", "obsolete", "renamed", "hardening", "weak"})) {
         return;
     }
     id(at, "id", QStringLiteral("settings"), kKebab);
     const auto words = [&at](const char *key) {
         return at.text(key).simplified().split(u' ', Qt::SkipEmptyParts);
     };
+    const auto patterns = [&](const char *key) {
+        QStringList all = words(key);
+        for (const QString &name : std::as_const(all)) {
+            if (!QRegularExpression(name).isValid()) {
+                at.child(key).error(QStringLiteral("\"%1\" is not a regular expression").arg(name));
+            }
+        }
+        return all;
+    };
     SettingTable result;
     result.title =
         templates().sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
-    result.protectedNames = words("protected");
-    for (const QString &name : std::as_const(result.protectedNames)) {
-        if (!QRegularExpression(name).isValid()) {
-            at.child("protected").error(QStringLiteral("\"%1\" is not a regular expression").arg(name));
-        }
-    }
+    result.protectedNames = patterns("protected");
+    result.hardening = patterns("hardening");
+    result.weak = patterns("weak");
     result.in = references(at, "in", Reference::Kind::Probe);
     result.known = words("known");
     result.obsolete = words("obsolete");
@@ -337,10 +348,12 @@ void PackLoader::readSettings(const Cursor &at)
 /// A shared action leaves a gap, which is filled once all packs are read.
 void PackLoader::readFixActions(const Cursor &at, FixRule &rule)
 {
-    at.require("actions");
+    if (rule.reads.isEmpty()) {
+        at.require("actions");
+    }
     for (const Cursor &item : at.items("actions")) {
         const bool isName = item.json().is_string();
-        if (!isName && !(item.has("use") ? item.object({"use", "with", "if"}) : isAction(item))) {
+        if (!isName && !(item.has("use") ? item.object({"use", "with", "if", "each"}) : isAction(item))) {
             continue;
         }
         rule.actionConditions.append(expression(item, "if"));
@@ -353,7 +366,7 @@ void PackLoader::readFixActions(const Cursor &at, FixRule &rule)
                                      item.child("with").text(qUtf8Printable(argument.name())));
             }
             m_shared.actionUses.append(use);
-            rule.fix.actions.append(Action());
+            rule.fix.actions.emplace_back().eachFact = isName ? QString() : item.text("each");
             continue;
         }
         if (item.has("id")) {
@@ -367,20 +380,24 @@ void PackLoader::readFix(const Cursor &at)
 {
     if (!at.object({"id", "causes", "if", "title", "effect", "risk", "downtime", "interrupts",
                     "snapshotsEtcd", "actions", "verify", "paths", "affects", "rejected", "objects", "alsoOn",
-                    "ask"})) {
+                    "ask", "workaround", "reads"})) {
         return;
     }
     FixRule result;
     result.fix.id = id(at, "id", QStringLiteral("fix"), kKebab);
     result.objects = readObjectSelectors(at);
-    if (result.objects.isEmpty()) {
+    result.reads = at.texts("reads");
+    const bool isReader = !result.reads.isEmpty();
+    if (result.objects.isEmpty() && !isReader) {
         at.require("causes");
     }
     result.alsoOn = expression(at, "alsoOn");
     result.causes = references(at, "causes", Reference::Kind::Cause);
     result.condition = expression(at, "if");
-    result.fix.title = templates().sentence(at, "title", Presence::Required, {result.condition});
+    result.fix.title = templates().sentence(at, "title", isReader ? Presence::Optional : Presence::Required,
+                                            {result.condition});
     result.fix.effect = templates().sentence(at, "effect", Presence::Required, {result.condition});
+    result.fix.workaround = templates().sentence(at, "workaround", Presence::Optional, {result.condition});
     result.rejected = at.text("rejected");
     readImpact(at, result.fix);
     result.fix.interrupts = references(at, "interrupts", Reference::Kind::Component);

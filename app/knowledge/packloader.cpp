@@ -161,7 +161,7 @@ void PackLoader::readPack(const Cursor &pack)
                       "problems",   "commands",      "actions",       "verifications", "language",
                       "texts",      "distributions", "questions",     "provenance",    "settings",
                       "overview",   "recoveries",    "recoveryParts", "state",         "alerts",
-                      "terms"})) {
+                      "terms",      "readers"})) {
         return;
     }
     pack.require("schema");
@@ -191,6 +191,7 @@ void PackLoader::readPack(const Cursor &pack)
         {"causes", &PackLoader::readCause},
         {"cycles", &PackLoader::readCycle},
         {"fixes", &PackLoader::readFix},
+        {"readers", &PackLoader::readFix},
         {"problems", &PackLoader::readErrorPattern},
         {"commands", &PackLoader::readSharedCommand},
         {"actions", &PackLoader::readSharedAction},

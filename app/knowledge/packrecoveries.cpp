@@ -147,7 +147,7 @@ QVector<Cursor> uniqueRecords(const QVector<Cursor> &packs, const char *key)
     QVector<Cursor> all;
     for (const Cursor &pack : packs) {
         for (const Cursor &record : pack.records(key)) {
-            if (!record.name().contains(form) || std::ranges::count(all, record.name(), &Cursor::name) > 0) {
+            if (!record.name().contains(form) || std::ranges::contains(all, record.name(), &Cursor::name)) {
                 record.error(QStringLiteral("needs a unique name of the form %1").arg(kKebab));
             }
             all.append(record);

@@ -62,13 +62,14 @@ void insertSharedActions(QVector<SharedAction> sequence, const SharedUse &use, F
         }
     };
     const ExpressionPtr condition = rule.actionConditions.takeAt(use.action);
-    rule.fix.actions.removeAt(use.action);
+    const QString eachFact = rule.fix.actions.takeAt(use.action).eachFact;
     qsizetype at = use.action;
     for (SharedAction &each : sequence) {
         rewriteTemplates(each.action, pass);
         for (LocalizedText *text : {&each.action.text, &each.action.risk}) {
             std::ranges::for_each(text->byLanguage, pass);
         }
+        each.action.eachFact = eachFact.isEmpty() ? each.action.eachFact : eachFact;
         rule.fix.actions.insert(at, each.action);
         rule.actionConditions.insert(at++, both(condition, each.condition));
     }
@@ -118,7 +119,7 @@ void PackLoader::readSharedAction(const Cursor &at)
         }
         const ExpressionPtr condition = expression(item, "if");
         const Action result = readAction(item, {condition});
-        for (const QString &shell : {result.command, result.undo, result.was, result.check}) {
+        for (const QString &shell : {result.command, result.undo, result.was, result.check, result.targets}) {
             for (const QString &mistake :
                  errorsOnAnyDistro(m_knowledge, item.place(), shell, rootShellErrors)) {
                 item.error(mistake);
@@ -167,8 +168,9 @@ void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVe
     for (FixRule &rule : fixes) {
         const QString user = QStringLiteral("fix ") + rule.fix.id;
         for (Action &action : rule.fix.actions) {
-            expandSharedCommands(shared, notes.places.value(user), problems,
-                                 {&action.check, &action.command, &action.undo, &action.was});
+            expandSharedCommands(
+                shared, notes.places.value(user), problems,
+                {&action.check, &action.command, &action.undo, &action.was, &action.targets});
         }
         expandSharedCommands(shared, notes.places.value(user), problems, {&rule.fix.verification.command});
     }

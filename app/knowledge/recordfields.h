@@ -83,10 +83,6 @@ inline constexpr auto
                                        &Check::steps, &Check::sources, &Check::recovery);
 
 template <>
-inline constexpr auto kFields<ObjectRef> = recordfields::all(&ObjectRef::kind, &ObjectRef::name,
-                                                             &ObjectRef::in);
-
-template <>
 inline constexpr auto kFields<Fault> = recordfields::all(&Fault::object, &Fault::actual, &Fault::expected,
                                                          &Fault::expectedFrom, &Fault::error,
                                                          &Fault::related);
@@ -128,16 +124,15 @@ inline constexpr auto kFields<CauseRule> = recordfields::all(
     &CauseRule::recoveries, &CauseRule::sources, &CauseRule::objects);
 
 template <>
-inline constexpr auto
-    kFields<SettingTable> = recordfields::all(&SettingTable::title, &SettingTable::protectedNames,
-                                              &SettingTable::in, &SettingTable::known,
-                                              &SettingTable::obsolete, &SettingTable::renamed);
+inline constexpr auto kFields<SettingTable> = recordfields::all(
+    &SettingTable::title, &SettingTable::protectedNames, &SettingTable::in, &SettingTable::known,
+    &SettingTable::obsolete, &SettingTable::renamed, &SettingTable::hardening, &SettingTable::weak);
 
 template <>
 inline constexpr auto kFields<FixRule> = recordfields::all(&FixRule::fix, &FixRule::causes,
                                                            &FixRule::condition, &FixRule::actionConditions,
                                                            &FixRule::rejected, &FixRule::objects,
-                                                           &FixRule::alsoOn);
+                                                           &FixRule::alsoOn, &FixRule::reads);
 
 template <>
 inline constexpr auto

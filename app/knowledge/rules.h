@@ -225,6 +225,8 @@ struct FixRule {
     QVector<Fault> objects; ///< globs; it fixes any cause with such an object that has no fix of its own
     ExpressionPtr
         alsoOn; ///< other nodes that have the fault, even if it does not show there yet; may be null
+    /// Of a reader: globs of its files, and "ConfigMap NAMESPACE/NAME:KEY". `fix` follows any change to them.
+    QStringList reads;
 };
 
 /// Components that wait for each other, or seem to.

@@ -65,6 +65,7 @@ private:
     std::optional<Problem> budgetProblem(const Object &budget) const;
     std::optional<Problem> deletionProblem(const Object &object) const;
     std::optional<Problem> problemOf(const Object &object);
+    void addNameResolution(const Object &pod);
     void addPods();
 
     const Store &m_store;
@@ -368,6 +369,19 @@ std::optional<Problem> Analyzer::problemOf(const Object &object)
     return nodeProblem(object);
 }
 
+/// A pod stays Ready whatever its names resolve to.
+void Analyzer::addNameResolution(const Object &pod)
+{
+    const Ref workload = m_store.workloadOf(pod);
+    add(workload, m_services.aliasProblem(pod));
+    // The cluster's own pods must work before its DNS does, and most agents on the host network need none.
+    const bool hasOwnResolver =
+        pod.text().contains(R"("dnsPolicy":"Default")") || pod.text().contains(R"("dnsPolicy":"None")");
+    if (hasOwnResolver && !isSystemNamespace(pod.ref.space) && at(pod.json(), "spec.hostNetwork") != true) {
+        m_result.ownResolvers.append(workload.path());
+    }
+}
+
 void Analyzer::addPods()
 {
     for (const Object *each : m_store.all(u"Pod"_s) + m_store.all(u"Job"_s)) {
@@ -389,6 +403,9 @@ void Analyzer::addPods()
             if (problem) {
                 m_failing.insert(m_store.workloadOf(*pod).text());
             }
+            if (!problem && pod->isReady && !pod->isTerminating) {
+                addNameResolution(*pod);
+            }
             ++m_result.pods;
             m_result.startingPods += !problem && !pod->isReady && !pod->hasEnded() && !pod->isTerminating;
         }
@@ -408,9 +425,14 @@ Analysis Analyzer::run()
         for (const Object *object : isSkipped ? Objects() : m_store.all(name)) {
             // A budget also concerns the node that it holds.
             const bool isExamined = isInFocus(*object) || name == u"PodDisruptionBudget";
-            add(object->ref, isExamined ? problemOf(*object) : std::nullopt);
+            const auto problem = isExamined ? problemOf(*object) : std::nullopt;
+            add(object->ref, problem);
+            if (isExamined && !problem && name == u"Service" && m_services.lacksPods(*object)) {
+                m_result.idleServices.append(object->ref.path());
+            }
         }
     }
+    m_result.ownResolvers.removeDuplicates();
     return m_result;
 }
 

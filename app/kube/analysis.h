@@ -20,6 +20,8 @@ struct Analysis {
     QVector<Failure> failures; ///< in the order of the objects
     int pods = 0; ///< within the focus, like the next
     int startingPods = 0; ///< not Ready yet, and not known to fail
+    QStringList idleServices; ///< "shop/web": without pods, but not known to need any
+    QStringList ownResolvers; ///< "shop/web": workloads that bypass the cluster's DNS
 };
 
 /// `focus`, unless null, is the object or namespace that the operator asks about: only the failures that

@@ -18,6 +18,19 @@ namespace {
 
 using enum ProblemType;
 
+constexpr int kLoopRestarts = 3;
+constexpr int kLoopSeconds = 10 * 60; // a container that runs longer is not backed off
+
+bool endedBySignal(const Json &exit)
+{
+    return valueAt(exit, "exitCode") == 137 || valueAt(exit, "exitCode") == 143; // SIGKILL, SIGTERM
+}
+
+int occurrencesOf(const Object &event)
+{
+    return std::max(integerAt(event.json(), "count"), integerOr(at(event.json(), "series.count")));
+}
+
 /// A ConfigMap or a Secret that a pod needs.
 struct Reference {
     QString kind;
@@ -80,6 +93,8 @@ private:
     Problem pullProblem(const Json &waiting) const;
     std::optional<Problem> probeProblem(ProblemType type, const QString &probe) const;
     bool isKilledByNothingElse(const Json &exit) const;
+    const Object *killingEvent(const QString &probe) const;
+    bool isBetweenProbeKills() const;
     std::optional<Problem> exitProblem() const;
 
     const Store &m_store;
@@ -191,6 +206,48 @@ bool Container::isKilledByNothingElse(const Json &exit) const
         && !lastEvent(m_store, m_pod, {u"Killing"_s, u"SandboxChanged"_s, u"FailedPostStartHook"_s});
 }
 
+/// Events are rate-limited, so the probe's own failure stands in if a signal has ended the container.
+const Object *Container::killingEvent(const QString &probe) const
+{
+    const Object *killed =
+        eventAbout(u"Killing"_s, u" %1 failed %2 probe"_s.arg(textAt(m_status, "name"), probe));
+    const Object *failed = killed ? nullptr : eventAbout(u"Unhealthy"_s, probe + u" probe failed"_s);
+    const Json &exit = at(m_status, "lastState.terminated");
+    const int threshold = integerOr(at(*m_spec, probe.toStdString() + "Probe.failureThreshold"), 3);
+    return failed && endedBySignal(exit) && occurrencesOf(*failed) >= threshold
+            && timeOfEvent(failed->json()) >= textAt(exit, "startedAt")
+        ? failed
+        : killed;
+}
+
+/// A probe has ended more than one run, and the current run has not clearly outlasted the last. In between,
+/// the pod can be Ready for as long as the probe takes to fail.
+bool Container::isBetweenProbeKills() const
+{
+    const Json &exit = at(m_status, "lastState.terminated");
+    const QString started = textOf(m_status, "state.running.startedAt");
+    const qint64 cycle = QDateTime::fromString(textAt(exit, "startedAt"), Qt::ISODate)
+                             .secsTo(QDateTime::fromString(started, Qt::ISODate));
+    constexpr qint64 kMaxSeconds = 60 * 60; // as long as events are kept
+    if (!exit.is_object() || started.isEmpty()
+        || !m_store.isWithin(started, int(std::clamp(2 * cycle + kSettleSeconds, qint64(0), kMaxSeconds)))) {
+        return false;
+    }
+    const int restarts = integerAt(m_status, "restartCount");
+    const bool isQuick = cycle <= kLoopSeconds;
+    for (const QString &probe : {u"liveness"_s, u"startup"_s}) {
+        const Object *event = killingEvent(probe);
+        // A container that is Ready has passed its startup probe.
+        if (event && (probe == u"liveness" || !isTrueAt(m_status, "ready"))
+            && ((textAt(event->json(), "reason") == u"Killing" && occurrencesOf(*event) > 1)
+                || (restarts > 1 && isQuick))) {
+            return true;
+        }
+    }
+    return m_store.listing(u"Event"_s, m_pod.ref.space) == Listing::Unknown
+        && m_spec->contains("livenessProbe") && endedBySignal(exit) && restarts >= kLoopRestarts && isQuick;
+}
+
 std::optional<Problem> Container::exitProblem() const
 {
     const bool isCurrent = at(m_status, "state.terminated").is_object();
@@ -207,18 +264,17 @@ std::optional<Problem> Container::exitProblem() const
     if (reason == u"StartError" || reason == u"ContainerCannotRun") {
         return problemWith(StartFailed).quoteMessage(m_pod, statusPath(field), exit);
     }
-    const bool wasKilled =
-        valueAt(exit, "exitCode") == 137 || valueAt(exit, "exitCode") == 143; // SIGKILL, SIGTERM
+    const bool wasKilled = endedBySignal(exit);
     if (const Object *hook = wasKilled ? eventAbout(u"FailedPostStartHook"_s, {}) : nullptr) {
         return problemWith(StartFailed).quoteEvent(hook);
     }
     for (const QString &probe : {u"liveness"_s, u"startup"_s}) {
-        const Object *killed =
-            eventAbout(u"Killing"_s, u" %1 failed %2 probe"_s.arg(textAt(m_status, "name"), probe));
+        const Object *killed = killingEvent(probe);
         // The kubelet limits the events of a pod to one in 5 minutes, so an old one may still be true.
         constexpr int kRepeatSeconds = 15 * 60;
-        const bool isCurrentReason =
-            killed && (wasKilled || m_store.isWithin(timeOfEvent(killed->json()), kRepeatSeconds));
+        const QString time = killed ? timeOfEvent(killed->json()) : QString();
+        const bool isCurrentReason = killed
+            && (wasKilled || m_store.isWithin(time, kRepeatSeconds) || time >= textAt(exit, "startedAt"));
         if (auto problem = isCurrentReason ? probeProblem(ProbeKills, probe) : std::nullopt) {
             return problem->quoteEvent(killed);
         }
@@ -248,8 +304,6 @@ std::optional<Problem> Container::problem() const
             || (m_pod.hasEnded() && m_spec->contains("restartPolicy")))) {
         return std::nullopt;
     }
-    constexpr int kLoopRestarts = 3;
-    constexpr int kLoopSeconds = 10 * 60; // a container that runs longer is not backed off
     const Json &waiting = at(m_status, "state.waiting");
     const QString reason = textAt(waiting, "reason");
     if (reason.contains(u"Image")) {
@@ -265,7 +319,8 @@ std::optional<Problem> Container::problem() const
         && at(m_status, "lastState.terminated").is_object()
         && m_store.isWithin(textOf(m_status, "state.running.startedAt"), kSettleSeconds)
         && m_store.isWithin(textOf(m_status, "lastState.terminated.startedAt"), kLoopSeconds);
-    if (reason == u"CrashLoopBackOff" || at(m_status, "state.terminated").is_object() || isLooping) {
+    if (reason == u"CrashLoopBackOff" || at(m_status, "state.terminated").is_object() || isLooping
+        || isBetweenProbeKills()) {
         return exitProblem();
     }
     const bool isUnready = at(m_status, "state.running").is_object() && !isTrueAt(m_status, "ready")

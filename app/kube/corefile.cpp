@@ -22,7 +22,7 @@ struct Directive {
 
     QString name() const { return words.value(0); }
     QString text() const { return words.join(u' '); }
-    bool has(QStringView name) const { return std::ranges::count(block, name, &Directive::name) > 0; }
+    bool has(QStringView name) const { return std::ranges::contains(block, name, &Directive::name); }
 };
 
 /// Empty if the braces do not match.
@@ -154,7 +154,7 @@ void Corefile::addRestrictions(const Directive &plugin, const Directive &line)
         }
     } else if (line.text().contains(shadow)
                && !(name == u"hosts"
-                    && std::ranges::count(plugin.block, u"fallthrough"_s, &Directive::text) > 0)) {
+                    && std::ranges::contains(plugin.block, u"fallthrough"_s, &Directive::text))) {
         add("coredns.restriction", line.text() + (name == u"hosts" ? u" (no fallthrough)"_s : QString()),
             line);
     } else if ((name == u"acl" && (line.name() == u"block" || line.name() == u"drop"))

@@ -389,7 +389,8 @@ void DescribedObjects::add(QByteArrayView line)
     const bool beginsObject = line.startsWith("Name: ") || line.startsWith("Name:\t");
     const bool beginsTable = line.startsWith("NAME ") || line.startsWith("NAMESPACE ");
     // Most lines are those of logs.
-    const bool isIdle = m_description.isEmpty() && m_columns.isEmpty() && m_space.isEmpty();
+    const bool isIdle =
+        m_description.isEmpty() && m_columns.isEmpty() && m_space.isEmpty() && m_messageEnds.isEmpty();
     if ((isIdle && !beginsObject && !beginsTable && !line.contains(" get "))
         || m_rows.size() + m_objects.size() + m_nodes.size() > kMaxBytes) {
         return;
@@ -397,6 +398,8 @@ void DescribedObjects::add(QByteArrayView line)
     static const QRegularExpression command(uR"(\b(?:kubectl|k|oc) (?:[^|]{0,200} )?get [^|]*)"_s);
     static const QRegularExpression space(uR"( (?:-n|--namespace)[= ]?([a-z0-9-]+))"_s);
     const QString text = QString::fromUtf8(line.first(line.size() - line.endsWith('\n'))).remove(u'\r');
+    noteMessage(text);
+    pass(line);
     if (!m_description.isEmpty() && (m_isInMessage || (!beginsObject && !beginsTable))
         && continuesDescription(text)) {
         return;
@@ -404,6 +407,8 @@ void DescribedObjects::add(QByteArrayView line)
     endDescription();
     if (beginsObject) {
         m_description = QStringList{text};
+        m_descriptionStart = m_position;
+        m_hasExecProbe = m_hasExecProbe && isInOtherMessage(m_position, {});
     } else if (const QString typed = command.match(text).captured(); !typed.isEmpty()) {
         m_space = typed.contains(space) ? space.match(typed).captured(1) : u"default"_s;
         m_columns.clear();
@@ -413,6 +418,54 @@ void DescribedObjects::add(QByteArrayView line)
         m_columns.clear();
         m_space.clear();
     }
+}
+
+void DescribedObjects::pass(QByteArrayView text)
+{
+    m_position += m_messageEnds.isEmpty() ? 0 : QString::fromUtf8(text).simplified().size();
+}
+
+/// Looks at every line, because an earlier message may have ended the description that it belongs to.
+void DescribedObjects::noteMessage(const QString &line)
+{
+    // The kubelet's limits, with room for the words before the message.
+    constexpr qsizetype kMaxTerminationMessage = 4096 + 200;
+    constexpr qsizetype kMaxProbeOutput = 10 * 1024 + 200;
+    static const QRegularExpression execProbe(uR"(^\s+(?:Liveness|Readiness|Startup):\s+exec )"_s);
+    static const QRegularExpression exited(uR"(^\s+Reason:\s+(?:Error|Completed|OOMKilled)\s*$)"_s);
+    static const QRegularExpression probeEvent(uR"(^\s+Warning\s+(Unhealthy|ProbeWarning)\s)"_s);
+    m_hasExecProbe = m_hasExecProbe || line.contains(execProbe);
+    const bool isTermination =
+        std::exchange(m_followsExit, line.contains(exited)) && line.trimmed().startsWith(u"Message:");
+    const QString event = probeEvent.match(line).captured(1);
+    if (!isTermination && event != u"ProbeWarning" && (event.isEmpty() || !m_hasExecProbe)) {
+        return;
+    }
+    const QString space = Entry(QStringList{QString()} + m_description.mid(0, 2))[u"Namespace"_s].value();
+    const bool isKnown = !space.isEmpty() && !isInOtherMessage(m_descriptionStart, space);
+    if (!isKnown || !isSystemNamespace(space)) {
+        qsizetype &end = m_messageEnds[isKnown ? space : u"?"_s];
+        end = std::max(end, m_position + (isTermination ? kMaxTerminationMessage : kMaxProbeOutput));
+    }
+}
+
+bool DescribedObjects::isInOtherMessage(qsizetype position, const QString &space) const
+{
+    for (const auto &[writer, end] : m_messageEnds.asKeyValueRange()) {
+        if (writer != space && position < end) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool DescribedObjects::admitsAt(qsizetype position, const QString &kind, const QString &space)
+{
+    const bool isRefused = isInOtherMessage(position, space);
+    if (isRefused) {
+        ++m_refused[kind];
+    }
+    return !isRefused;
 }
 
 bool DescribedObjects::continuesDescription(const QString &line)
@@ -468,7 +521,12 @@ bool DescribedObjects::addRow(const QString &line)
     }
     // `kubectl get all` puts the kind before the name.
     const QString name = row.value(u"NAME"_s).section(u'/', -1).section(u' ', 0, 0);
-    m_rows += lineOf(listedObject(row), row.value(u"NAMESPACE"_s, m_space), name);
+    const QString space = row.value(u"NAMESPACE"_s, m_space);
+    const Json object = listedObject(row);
+    if (const QByteArray stored = lineOf(object, space, name); !stored.isEmpty()
+        && admits(textAt(object, "kind"), row.contains(u"PROVISIONER"_s) ? QString() : space)) {
+        m_rows += stored;
+    }
     return true;
 }
 
@@ -483,7 +541,7 @@ void DescribedObjects::endDescription()
     const QString name = all[u"Name"_s].value();
     const Json events = eventsOf(all[u"Events"_s]);
     Json object = objectOf(all, events);
-    if (object.is_null()) {
+    if (object.is_null() || !admitsAt(m_descriptionStart, textAt(object, "kind"), space)) {
         return;
     }
     object["metadata"]["labels"] = mapOf(all[u"Labels"_s].values());
@@ -498,7 +556,12 @@ QByteArray DescribedObjects::finish()
 {
     endDescription();
     const QByteArray applications = m_rows + m_objects;
-    return applications.contains("\"namespace\":") ? QByteArray(applications + m_nodes) : QByteArray();
+    QByteArray lines =
+        applications.contains("\"namespace\":") ? QByteArray(applications + m_nodes) : QByteArray();
+    for (const auto &[kind, count] : m_refused.asKeyValueRange()) {
+        lines += uncheckedLine(kind, count);
+    }
+    return lines;
 }
 
 } // namespace gordian::kube

@@ -6,6 +6,10 @@
 // Reads API objects from what kubectl prints for people: `describe`, and the tables of `get`. Only
 // applications are read, since the rules about nodes know the text of the cluster's own pods. The text is
 // untrusted. One thread.
+//
+// kubectl prints what a container wrote without quoting it, so such a message can imitate any text that
+// follows. As far as one may reach, only the objects of its own namespace are read; the others are counted as
+// not checked.
 
 #include <QMap>
 #include <QStringList>
@@ -21,10 +25,17 @@ class DescribedObjects {
 public:
     /// One line of any text.
     void add(QByteArrayView line);
+    /// Text that another reader takes.
+    void pass(QByteArrayView text);
+    /// Whether an object that was just passed may be read. If not, it is counted.
+    bool admits(const QString &kind, const QString &space) { return admitsAt(m_position, kind, space); }
     /// Lines for a Store. Those from tables come first, so that a description replaces them.
     QByteArray finish();
 
 private:
+    void noteMessage(const QString &line);
+    bool isInOtherMessage(qsizetype position, const QString &space) const;
+    bool admitsAt(qsizetype position, const QString &kind, const QString &space);
     void endDescription();
     bool continuesDescription(const QString &line);
     void beginTable(const QString &header);
@@ -39,6 +50,12 @@ private:
     QByteArray m_objects;
     QByteArray m_nodes;
     int m_events = 0;
+    qsizetype m_position = 0; ///< a run of spaces counts once, because kubectl expands tabs
+    qsizetype m_descriptionStart = 0;
+    bool m_hasExecProbe = false;
+    bool m_followsExit = false; ///< the last line gave the reason why a container that ran has ended
+    QMap<QString, qsizetype> m_messageEnds; ///< the last position that a message may reach, by namespace
+    QMap<QString, int> m_refused; ///< by kind
 };
 
 } // namespace gordian::kube

@@ -63,15 +63,19 @@ bool isFromServer(const Json &object)
         || !jsonMembers(valueAt(object, "status")).empty();
 }
 
-/// The items of a typed list have no kind of their own, and some tools save them without the list.
-const Kind *kindOf(const Json &object, const QByteArray &head)
+/// The items of a typed list have no kind of their own. Empty if the list does not name it either.
+QString statedKindOf(const Json &object, const QByteArray &head)
 {
     static const QRegularExpression listKind(uR"(\bkind"?: ?"?(\w+)List\b)"_s);
-    if (const QString own = textAt(object, "kind"); !own.isEmpty()) {
-        return keptKindNamed(own);
-    }
-    if (const auto match = listKind.match(QString::fromUtf8(head.left(kMaxShortBytes))); match.hasMatch()) {
-        return keptKindNamed(match.captured(1));
+    const QString own = textAt(object, "kind");
+    return own.isEmpty() ? listKind.match(QString::fromUtf8(head.left(kMaxShortBytes))).captured(1) : own;
+}
+
+/// Some tools save the items without their list.
+const Kind *kindOf(const Json &object, const QByteArray &head)
+{
+    if (const QString stated = statedKindOf(object, head); !stated.isEmpty()) {
+        return keptKindNamed(stated);
     }
     return kindNamed(at(object, "spec.containers").is_array()        ? u"Pod"_s
                          : at(object, "status.nodeInfo").is_object() ? u"Node"_s
@@ -113,7 +117,7 @@ bool opensYaml(QByteArrayView line)
 
 Json jsonOfYaml(const QByteArray &text)
 {
-    return yamlTree(text).map(jsonOf).value_or(Json());
+    return yamlTree(text).transform(jsonOf).value_or(Json());
 }
 
 QByteArray Extractor::add(QByteArrayView block)
@@ -139,6 +143,10 @@ QByteArray Extractor::finish()
     }
     endDocument(m_document.syntax == Syntax::Yaml);
     m_objects.prepend(m_described.finish()); // the same object as YAML or JSON says more
+    for (const auto &[kind, count] : m_unchecked.asKeyValueRange()) {
+        m_objects += uncheckedLine(kind, count);
+    }
+    m_unchecked.clear();
     return std::exchange(m_rest, {});
 }
 
@@ -163,6 +171,7 @@ void Extractor::takeSegment(QByteArrayView segment)
         m_rest.append(segment);
         m_described.add(m_isAtLineStart && !m_followsLog ? segment : QByteArrayView());
     } else {
+        m_described.pass(segment);
         document.text.append(segment);
         document.syntax == Syntax::Json ? takeJson(segment) : takeYaml(segment);
     }
@@ -253,7 +262,9 @@ void Extractor::endItem()
     if (const QByteArray text = std::exchange(m_document.item, {}); !text.isEmpty()) {
         const Json value = parsed(text, m_document.syntax == Syntax::Yaml);
         m_document.hasLoss = m_document.hasLoss || value.is_null();
-        store(jsonItems(value).empty() ? value : value.front());
+        const Json &item = jsonItems(value).empty() ? value : value.front();
+        store(item);
+        countIfUnchecked(item);
     }
 }
 
@@ -266,8 +277,12 @@ void Extractor::endDocument(bool isWhole)
         endItem();
         const Json head = parsed(m_document.head, m_document.syntax == Syntax::Yaml);
         store(head);
+        if (isFromServer(head)) { // a manifest stays in the text
+            countIfUnchecked(head);
+        }
         for (const Json &item : itemsAt(head, "items")) { // indented YAML
             store(item);
+            countIfUnchecked(item);
         }
         isWhole = !m_document.hasLoss && jsonText(at(head, "metadata.continue")).isEmpty();
     }
@@ -286,6 +301,10 @@ void Extractor::store(const Json &object)
     // A pod can print the end of its own log. A dump lists the nodes before any log.
     const QByteArray line =
         kind && (kind->isNamespaced || !m_followsLog) ? storedLine(object, *kind) : QByteArray();
+    if (!line.isEmpty()
+        && !m_described.admits(QLatin1String(kind->name), textOf(object, "metadata.namespace"))) {
+        return;
+    }
     if ((!kind || !kind->isAnalyzed) && !listOf(object, "status.conditions").empty()
         && m_document.others.size() < kMaxObjectBytes) {
         m_document.others += indentedJson({{"kind", valueAt(object, "kind")},
@@ -305,6 +324,24 @@ void Extractor::store(const Json &object)
         m_document.hasApplication = m_document.hasApplication
             || (kind->isNamespaced && !isSystemNamespace(jsonText(at(object, "metadata.namespace"))));
     }
+}
+
+void Extractor::countIfUnchecked(const Json &object)
+{
+    constexpr qsizetype kMaxKinds = 200;
+    const Kind *kept = kindOf(object, m_document.head);
+    if (!hasValidNames(object) || (kept && isInGroup(object, *kept))) {
+        return;
+    }
+    QString kind = statedKindOf(object, m_document.head);
+    // Rules for text read the configuration of the cluster's components. The lists of crictl have no kinds.
+    if ((kind == u"ConfigMap" && isSystemNamespace(textOf(object, "metadata.namespace")))
+        || (kind.isEmpty() && !at(object, "metadata.creationTimestamp").is_string())) {
+        return;
+    }
+    kind += kept ? QString(u'.' + textAt(object, "apiVersion").section(u'/', 0, 0)) : QString();
+    const bool isNamed = isObjectName(kind) && (m_unchecked.size() < kMaxKinds || m_unchecked.contains(kind));
+    ++m_unchecked[isNamed ? kind : u"Object"_s];
 }
 
 bool Extractor::leavesText() const

@@ -62,6 +62,7 @@ private:
     void endItem();
     void endDocument(bool isWhole);
     void store(const nlohmann::json &object);
+    void countIfUnchecked(const nlohmann::json &object);
     bool leavesText() const;
 
     QByteArray m_line; ///< not complete yet
@@ -73,6 +74,7 @@ private:
     DescribedObjects m_described;
     QByteArray m_rest;
     QByteArray m_objects;
+    QMap<QString, int> m_unchecked; ///< the number of objects, by kind
 };
 
 } // namespace gordian::kube

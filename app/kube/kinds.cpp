@@ -9,6 +9,7 @@
 #include "kube/fields.h"
 
 #include <QHash>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -48,7 +49,7 @@ constexpr auto kMetadata =
 
 constexpr auto kPodFields =
     "spec{nodeName hostNetwork nodeSelector schedulerName schedulingGates readinessGates restartPolicy "
-    "overhead "
+    "overhead dnsPolicy hostAliases{ip hostnames} "
     "imagePullSecrets tolerations{key operator value effect} topologySpreadConstraints "
     "affinity{nodeAffinity" GORDIAN_REQUIRED " podAffinity" GORDIAN_REQUIRED
     " podAntiAffinity" GORDIAN_REQUIRED "} "
@@ -287,14 +288,6 @@ Json allowed(const Json &value, const std::vector<Field> &fields)
     return kept;
 }
 
-/// Longhorn has a Node too, and Knative a Service.
-bool isInGroup(const Json &object, const Kind &kind)
-{
-    const QString version = textAt(object, "apiVersion");
-    return version.isEmpty()
-        || version.section(u'/', -2, -2) == QString::fromLatin1(kind.groupVersion).section(u'/', -2, -2);
-}
-
 /// Events of the type Normal also report a probe that restarts a container, a claim that waits, and progress.
 bool isRoutineEvent(const Json &event)
 {
@@ -468,10 +461,44 @@ QByteArray storedLine(const Json &object, const Kind &kind)
     return result;
 }
 
-QByteArray listLine(const Kind &kind, const QString &space, bool isComplete)
+QByteArray listLine(const Kind &kind, const QString &space, bool isComplete, const ListError &error)
 {
-    return R"({"kind":")" + QByteArray(kind.name) + "List\","
-        + compactJson({{"namespace", space}, {"complete", isComplete}}).mid(1) + '\n';
+    Json ending{{"namespace", space}, {"complete", isComplete}};
+    if (!error.message.isEmpty() || error.isUnexpectedReply) {
+        ending["error"] = {{"message", error.message}, {"unexpectedReply", error.isUnexpectedReply}};
+        withholdMessages(ending);
+    }
+    return R"({"kind":")" + QByteArray(kind.name) + "List\"," + compactJson(ending).mid(1) + '\n';
+}
+
+QString errorIn(const QString &messages)
+{
+    constexpr qsizetype kMaxReadLength = 64 * 1024;
+    constexpr qsizetype kMaxLength = 240;
+    // Warnings and log lines come first. An error that quotes a page continues on the next lines.
+    static const QRegularExpression start(u"^(?:error: |Error from server|Unable to connect|\\s*+<)"_s,
+                                          QRegularExpression::MultilineOption);
+    static const QRegularExpression markup(uR"(<(style|script)\b.*?(?:</\1>|$)|<[^<>]*+>|\\[rn])"_s,
+                                           QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression frame(uR"(^error: |[.?]$)"_s);
+    const QString all = withoutSecrets(messages.left(kMaxReadLength)).trimmed();
+    const qsizetype first = all.indexOf(start);
+    QString error = first < 0 ? all.section(u'\n', -1) : all.mid(first);
+    error = error.replace(markup, u" "_s).simplified().remove(frame);
+    return error.size() > kMaxLength ? QString(error.left(kMaxLength) + u'…') : error;
+}
+
+QByteArray uncheckedLine(const QString &kind, int count)
+{
+    return R"({"kind":")" + QByteArray(kUncheckedKind.latin1()) + "\","
+        + compactJson({{"of", kind}, {"count", count}}).mid(1) + '\n';
+}
+
+bool isInGroup(const Json &object, const Kind &kind)
+{
+    const QString version = textAt(object, "apiVersion");
+    return version.isEmpty()
+        || version.section(u'/', -2, -2) == QString::fromLatin1(kind.groupVersion).section(u'/', -2, -2);
 }
 
 StoredList storedList(const QByteArray &lines, const QString &kind, qsizetype limit)
@@ -509,9 +536,12 @@ QString listCommands(Purpose purpose)
 
 QByteArray linesFromNode(const QByteArray &output, Purpose purpose)
 {
+    constexpr QByteArrayView kFailed = "list failed:";
     QByteArray lines;
     ObjectParts parts;
     QSet<const Kind *> finished;
+    QHash<const Kind *, ListError> errors;
+    ListError error; // of the current list
     bool hasLoss = false; // in the current list
     for (const QByteArray &line : output.split('\n')) {
         Json value = parseJson(line).value_or(Json());
@@ -525,13 +555,17 @@ QByteArray linesFromNode(const QByteArray &output, Purpose purpose)
         } else if (name.endsWith(u"List")) {
             const bool isComplete = !std::exchange(hasLoss, false) && isTrueAt(value, "complete");
             finished.insert(isComplete ? keptKindNamed(name.chopped(4), purpose) : nullptr);
+            errors.insert(keptKindNamed(name.chopped(4), purpose), std::exchange(error, {}));
+        } else if (line.startsWith(kFailed)) {
+            const QString said = errorIn(QString::fromUtf8(line.sliced(kFailed.size())));
+            error = {said, said.isEmpty()};
         } else if (!line.isEmpty()) {
             parts.clear();
             hasLoss = true;
         }
     }
     for (const Kind &kind : kinds(purpose)) {
-        lines += listLine(kind, {}, finished.contains(&kind));
+        lines += listLine(kind, {}, finished.contains(&kind), errors.value(&kind));
     }
     return lines;
 }

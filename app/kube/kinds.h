@@ -66,8 +66,21 @@ bool hasValidNames(const nlohmann::json &object);
 /// an invalid name, belongs to another API group, or explains no failure, like most events.
 QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
 
+struct ListError {
+    QString message; ///< from kubectl, or the text of an unexpected reply
+    bool isUnexpectedReply = false;
+};
+
 /// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.
-QByteArray listLine(const Kind &kind, const QString &space, bool isComplete);
+QByteArray listLine(const Kind &kind, const QString &space, bool isComplete, const ListError &error = {});
+/// The error among the messages of kubectl as one short line, without the markup of a proxy's page.
+QString errorIn(const QString &messages);
+
+/// The kind of the line that counts the objects of a kind that is not kept.
+inline constexpr QLatin1String kUncheckedKind("Unchecked");
+QByteArray uncheckedLine(const QString &kind, int count);
+/// Longhorn has a Node too, and Knative a Service.
+bool isInGroup(const nlohmann::json &object, const Kind &kind);
 
 /// The objects of one kind among the stored `lines`, at most `limit`, and whether they are all in the
 /// cluster.

@@ -33,10 +33,27 @@ const Object *policyWithServicePort(const Store &store, const Object &pod, const
                 return nullptr;
             }
             const auto numberOf = [](const Json &each) { return integerAt(each, "port"); };
-            mistaken = std::ranges::count(allowed, numberOf(port), numberOf) > 0 ? policy : mistaken;
+            mistaken = std::ranges::contains(allowed, numberOf(port), numberOf) ? policy : mistaken;
         }
     }
     return mistaken;
+}
+
+/// The subject is the host name of the Service, as errors have it.
+void addStoppedBackends(const Store &store, const Object &service, QVector<Relation> &found)
+{
+    const Selector selector = Selector::ofMap(at(service.json(), "spec.selector"));
+    const QString &space = service.ref.space;
+    for (const Object *each : store.all(u"Deployment"_s, space) + store.all(u"StatefulSet"_s, space)) {
+        if (!selector.requirements.isEmpty() && at(each->json(), "spec.replicas") == 0
+            && selector.matches(labelsOf(at(each->json(), "spec.template.metadata.labels")))) {
+            const QString host = service.ref.name + u'.' + space;
+            found.append({"workloads.stopped-service", host, host, each, "spec.replicas"});
+            found.append({"workloads.stopped-namespace", host, space, each, "spec.replicas"});
+            found.append({"workloads.stopped-kind", host, each->ref.kind.toLower(), each, "spec.replicas"});
+            found.append({"workloads.stopped-name", host, each->ref.name, each, "spec.replicas"});
+        }
+    }
 }
 
 void addService(const Store &store, const Object &service, QVector<Relation> &found)
@@ -46,6 +63,9 @@ void addService(const Store &store, const Object &service, QVector<Relation> &fo
     const auto ready = std::ranges::find_if(pods, &Object::isReady);
     if (ready == pods.end() && !std::ranges::all_of(pods, &Object::isTerminating)) {
         found.append({"workloads.service-without-endpoints", {}, service.ref.path(), &service});
+    }
+    if (pods.isEmpty() && textAt(spec, "clusterIP") != u"None") {
+        addStoppedBackends(store, service, found);
     }
     for (const Json &port : itemsAt(spec, "ports")) {
         const bool isMapped = ready != pods.end() && valueAt(port, "targetPort").is_number();

@@ -59,6 +59,7 @@ bool isOfDeletedPod(const Store &store, const QString &address)
 struct Port {
     QString number;
     QString name;
+    QString protocol; ///< empty if the source does not say
     bool isProbed = false;
 };
 
@@ -70,7 +71,8 @@ QVector<Port> portsOf(const Json &pod)
             const QString probed = textOf(container, "readinessProbe.httpGet.port")
                 + textOf(container, "readinessProbe.tcpSocket.port");
             for (const Json &each : itemsAt(container, "ports")) {
-                Port &port = ports.emplace_back(Port{textOf(each, "containerPort"), textAt(each, "name")});
+                Port &port = ports.emplace_back(
+                    Port{textOf(each, "containerPort"), textAt(each, "name"), textAt(each, "protocol")});
                 port.isProbed = !probed.isEmpty() && (probed == port.number || probed == port.name);
             }
         }
@@ -86,6 +88,29 @@ bool servesElsewhere(const QVector<Port> &ports)
         ports, [](const Port &each) { return each.isProbed && !each.name.contains(auxiliary); });
 }
 
+Problem quotePorts(Problem problem, const Object &pod)
+{
+    for (const Json &container : listOf(pod.json(), "spec.containers")) {
+        problem.quote(pod, u"spec.containers[%1].ports"_s.arg(textAt(container, "name")),
+                      valueAt(container, "ports"));
+    }
+    return problem;
+}
+
+QString targetOf(const Json &port)
+{
+    return textOf(port, port.contains("targetPort") ? "targetPort" : "port");
+}
+
+/// The Service that a pod in `space` reaches by this name: "web", "web.shop" or "web.shop.svc.DOMAIN".
+Ref serviceNamed(const QString &host, const QString &space)
+{
+    const QStringList labels = host.split(u'.');
+    return labels.size() <= 2 || labels.at(2) == u"svc"
+        ? Ref{u"Service"_s, labels.value(1, space), labels.first()}
+        : Ref();
+}
+
 } // namespace
 
 Objects Services::podsOf(const Object &service) const
@@ -95,6 +120,50 @@ Objects Services::podsOf(const Object &service) const
         selector.requirements.isEmpty() ? Objects() : m_store.podsMatching(service.ref.space, selector);
     pods.removeIf([](const Object *pod) { return pod->hasEnded(); });
     return pods;
+}
+
+bool Services::lacksPods(const Object &service) const
+{
+    return !jsonMembers(at(service.json(), "spec.selector")).empty()
+        && textOf(service.json(), "spec.type") != u"ExternalName" && podsOf(service).isEmpty();
+}
+
+/// Its pods may be about to start, or exist only at times: an operator or Jobs decide. Monitoring charts put
+/// headless Services beside components that many clusters do not run as pods.
+bool Services::mayBeIdle(const Object &service) const
+{
+    const Selector selector = Selector::ofMap(at(service.json(), "spec.selector"));
+    return !m_store.isOlderThan(service.created, kSettleSeconds) || !service.owner.isNull()
+        || (isSystemNamespace(service.ref.space) && textOf(service.json(), "spec.clusterIP") == u"None")
+        || std::ranges::any_of(m_store.podsMatching(service.ref.space, selector),
+                               [](const Object *pod) { return pod->owner.kind == u"Job"; });
+}
+
+/// `workloads` would create the pods of the Service. One that wants pods has a problem of its own.
+std::optional<Problem> Services::stoppedProblem(const Object &service, const Objects &workloads,
+                                                bool isFailing) const
+{
+    // An autoscaler that is driven by events starts the pods on demand.
+    const auto isAutoscaled = [&](const Object *workload) {
+        return std::ranges::any_of(
+            m_store.all(u"HorizontalPodAutoscaler"_s, service.ref.space), [&](const Object *each) {
+                return !each->owner.isNull()
+                    && textOf(each->json(), "spec.scaleTargetRef.name") == workload->ref.name;
+            });
+    };
+    const auto isStopped = [](const Object *each) { return at(each->json(), "spec.replicas") == 0; };
+    if (!std::ranges::all_of(workloads, isStopped)
+        || (!isFailing && (mayBeIdle(service) || std::ranges::any_of(workloads, isAutoscaled)))) {
+        return std::nullopt;
+    }
+    Problem problem{.type = ScaledToZero,
+                    .culprit = workloads.first()->ref,
+                    .field = u"spec.replicas"_s,
+                    .actual = u"0"_s,
+                    .replacement = u"1"_s,
+                    .related = service.ref,
+                    .basis = isFailing ? Basis::Observed : Basis::Inferred};
+    return problem.quote(*workloads.first(), "spec.replicas").quote(service, "spec.selector");
 }
 
 /// One Ready pod of each workload that no Service selects.
@@ -125,19 +194,14 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
 {
     const QString &space = service.ref.space;
     const LabelSet selector = labelsOf(at(service.json(), "spec.selector"));
-    for (const Object *each : m_store.all(u"Deployment"_s, space) + m_store.all(u"StatefulSet"_s, space)
-             + m_store.all(u"DaemonSet"_s, space)) {
-        if (Selector::ofMap(at(service.json(), "spec.selector"))
-                .matches(labelsOf(at(each->json(), "spec.template.metadata.labels")))) {
-            Problem problem{.type = ScaledToZero,
-                            .culprit = each->ref,
-                            .field = u"spec.replicas"_s,
-                            .actual = u"0"_s,
-                            .related = service.ref};
-            return isFailing && at(each->json(), "spec.replicas") == 0
-                ? std::optional(problem.quote(*each, "spec.replicas"))
-                : std::nullopt;
-        }
+    Objects workloads = m_store.all(u"Deployment"_s, space) + m_store.all(u"StatefulSet"_s, space)
+        + m_store.all(u"DaemonSet"_s, space);
+    workloads.removeIf([&](const Object *each) {
+        return !Selector::ofMap(at(service.json(), "spec.selector"))
+                    .matches(labelsOf(at(each->json(), "spec.template.metadata.labels")));
+    });
+    if (!workloads.isEmpty()) {
+        return stoppedProblem(service, workloads, isFailing);
     }
     const Listing listing = m_store.listing(u"Pod"_s, space);
     if (listing == Listing::Unknown) {
@@ -169,7 +233,10 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
     problem.type = NoBackends;
     problem.related = {};
     problem.expected.clear();
-    return isFailing ? std::optional(problem) : std::nullopt;
+    problem.basis = isFailing ? problem.basis : Basis::Inferred;
+    // A table has no creation time, and its pods have no labels unless they were asked for.
+    return isFailing || (!service.created.isEmpty() && !mayBeIdle(service)) ? std::optional(problem)
+                                                                            : std::nullopt;
 }
 
 std::optional<Problem> Services::manualEndpointsProblem(const Object &service)
@@ -223,9 +290,6 @@ std::optional<Problem> Services::portProblem(const Object &service, const Object
         }
     }
     const Json::array_t &ports = listOf(service.json(), "spec.ports");
-    const auto targetOf = [](const Json &port) {
-        return textOf(port, port.contains("targetPort") ? "targetPort" : "port");
-    };
     // A chart's Service often has more ports than its pods are set to open.
     const bool fitsAny = std::ranges::any_of(ports, [&](const Json &port) {
         return std::ranges::any_of(declared, [&](const Port &each) {
@@ -246,12 +310,65 @@ std::optional<Problem> Services::portProblem(const Object &service, const Object
                     .related = m_store.workloadOf(*pods.first()),
                     .basis = areAllNamed ? Basis::Observed : Basis::Inferred};
     problem.replacement = problem.expected;
-    problem.quote(service, u"spec.ports[0]"_s, ports.front());
-    for (const Json &container : listOf(pods.first()->json(), "spec.containers")) {
-        problem.quote(*pods.first(), u"spec.containers[%1].ports"_s.arg(textAt(container, "name")),
-                      valueAt(container, "ports"));
+    return quotePorts(problem.quote(service, u"spec.ports[0]"_s, ports.front()), *pods.first());
+}
+
+/// Only if the pod declares the target, and the Service has no port with one of the declared protocols for
+/// it.
+std::optional<Problem> Services::protocolProblem(const Object &service, const Object &pod) const
+{
+    const Json::array_t &ports = listOf(service.json(), "spec.ports");
+    const QVector<Port> all = portsOf(pod.parsed());
+    for (std::size_t i = 0; i < ports.size(); ++i) {
+        const QString target = targetOf(ports[i]);
+        QVector<Port> declared = all;
+        declared.removeIf([&](const Port &each) { return each.number != target && each.name != target; });
+        const auto isServed = [&](const Port &port) {
+            return port.protocol.isEmpty() || std::ranges::any_of(ports, [&](const Json &each) {
+                       const QString protocol = textAt(each, "protocol");
+                       return (targetOf(each) == port.number || targetOf(each) == port.name)
+                           && (protocol.isEmpty() || protocol == port.protocol);
+                   });
+        };
+        if (!declared.isEmpty() && std::ranges::none_of(declared, isServed)) {
+            Problem problem{.type = ProtocolMismatch,
+                            .culprit = service.ref,
+                            .field = u"spec.ports[%1].protocol"_s.arg(i),
+                            .actual = textAt(ports[i], "protocol"),
+                            .expected = declared.first().protocol,
+                            .detail = target,
+                            .related = m_store.workloadOf(pod),
+                            .basis = Basis::Inferred};
+            return quotePorts(problem.quote(service, u"spec.ports[%1]"_s.arg(i), ports[i]), pod);
+        }
     }
-    return problem;
+    return std::nullopt;
+}
+
+std::optional<Problem> Services::aliasProblem(const Object &pod) const
+{
+    if (!pod.text().contains("hostAliases")) { // spares parsing the many healthy pods
+        return std::nullopt;
+    }
+    for (const Json &alias : listOf(pod.json(), "spec.hostAliases")) {
+        const QString address = textAt(alias, "ip");
+        // A sidecar or a local proxy answers on a loopback address.
+        const bool isLocal = address.startsWith(u"127.") || address == u"::1";
+        for (const QString &host : isLocal ? QStringList() : textsAt(alias, "hostnames")) {
+            const Object *service = m_store.find(serviceNamed(host, pod.ref.space));
+            const QString actual = service ? textOf(service->json(), "spec.clusterIP") : QString();
+            if (!actual.isEmpty() && actual != u"None" && actual != address
+                && actual.contains(u':') == address.contains(u':')) {
+                Problem problem = specProblem(AliasHidesService, m_store, pod, u"hostAliases"_s);
+                problem.actual = address;
+                problem.expected = actual;
+                problem.related = service->ref;
+                problem.basis = Basis::Inferred;
+                return problem.quote(pod, "spec.hostAliases").quote(*service, "spec.clusterIP");
+            }
+        }
+    }
+    return std::nullopt;
 }
 
 std::optional<Problem> Services::problemOf(const Object &service, bool isFailing)
@@ -261,6 +378,9 @@ std::optional<Problem> Services::problemOf(const Object &service, bool isFailing
         const Objects pods = podsOf(service);
         if (auto problem = pods.isEmpty() ? selectorProblem(service, isFailing)
                                           : portProblem(service, pods, isFailing)) {
+            return problem;
+        }
+        if (auto problem = pods.isEmpty() ? std::nullopt : protocolProblem(service, *pods.first())) {
             return problem;
         }
     }

@@ -12,6 +12,7 @@
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
+#include <climits>
 
 namespace gordian::kube {
 
@@ -49,8 +50,11 @@ Ref controllerOf(const Json &metadata)
 int restartsOf(const Json &pod)
 {
     int most = 0;
-    for (const Json &status : listOf(pod, "status.containerStatuses")) {
-        most = std::max(most, integerAt(status, "restartCount"));
+    // A sidecar is an init container.
+    for (const char *list : {"status.initContainerStatuses", "status.containerStatuses"}) {
+        for (const Json &status : listOf(pod, list)) {
+            most = std::max(most, integerAt(status, "restartCount"));
+        }
     }
     return most;
 }
@@ -132,6 +136,13 @@ void Store::read(QByteArrayView text, int line)
         m_lists.insert({kind.chopped(4), textAt(json, "namespace")}, isTrueAt(json, "complete"));
         Object &end = m_listEnds[kind.chopped(4)] = object;
         end.ref = {u"List"_s, {}, QLatin1String(storedKind(kind.chopped(4))->resource)};
+        if (const Json &error = valueAt(json, "error"); error.is_object()) {
+            m_listErrors.insert(end.ref.name, {textAt(error, "message"), isTrueAt(error, "unexpectedReply")});
+        }
+    }
+    if (object.ref.kind == kUncheckedKind && isObjectName(textAt(json, "of"))) {
+        int &count = m_uncheckedKinds[textAt(json, "of")];
+        count = int(std::clamp<qint64>(qint64(count) + integerAt(json, "count"), 1, INT_MAX));
     }
     if (const Kind *kind = json.is_null()
             ? storedKind(
@@ -213,6 +224,11 @@ Listing Store::listing(const QString &kind, const QString &space) const
     }
     const bool isUnfinished = m_lists.contains({kind, space}) || m_lists.contains({kind, QString()});
     return isUnfinished || all(kind, space).isEmpty() ? Listing::Unknown : Listing::Partial;
+}
+
+bool Store::arePodsRead() const
+{
+    return !all(u"Pod"_s).isEmpty() || listing(u"Pod"_s) == Listing::Complete;
 }
 
 const Object *Store::completeList(const QString &kind) const

@@ -6,6 +6,7 @@
 // and immutable afterward. An object is parsed in full only when it is examined. Thread-safe.
 // Everything in it is untrusted, and a tenant can write most of it.
 
+#include "kube/kinds.h"
 #include "kube/selector.h"
 
 #include <QDateTime>
@@ -84,10 +85,16 @@ public:
     Objects podsMatching(const QString &space, const Selector &selector) const;
     Objects podsOn(const QString &node) const { return m_podsByNode.value(node); }
     Listing listing(const QString &kind, const QString &space = {}) const;
+    /// There is a pod, or a list that shows that the cluster has none.
+    bool arePodsRead() const;
     /// The line that ends the list, as evidence of an absence. Null unless the list is complete.
     const Object *completeList(const QString &kind) const;
     /// The resources ("pods") whose lists were begun and not finished.
     QStringList unfinishedLists() const;
+    /// Why each of them failed, by resource, where that was recorded.
+    const QMap<QString, ListError> &listErrors() const { return m_listErrors; }
+    /// How many objects of other kinds the source had, by kind.
+    const QMap<QString, int> &uncheckedKinds() const { return m_uncheckedKinds; }
 
     /// Those of this very object, oldest first.
     Objects eventsOf(const Object &about) const;
@@ -120,6 +127,8 @@ private:
     QHash<QString, Objects> m_events; ///< by the object that they are about
     QMap<std::pair<QString, QString>, bool> m_lists; ///< whether it is complete, by kind and namespace
     std::map<QString, Object> m_listEnds; ///< by kind
+    QMap<QString, ListError> m_listErrors;
+    QMap<QString, int> m_uncheckedKinds;
 };
 
 /// Where SSH reaches the node: its address, or else its name.

@@ -4,6 +4,8 @@
 #include "kube/volumes.h"
 
 #include "core/json.h"
+#include "core/lists.h"
+#include "core/text/editdistance.h"
 
 #include <QRegularExpression>
 
@@ -160,11 +162,11 @@ std::optional<Problem> classProblem(const Store &store, const Object &claim)
         said.contains(u'"' + classOf(claim) + u"\" not found"_s) || said.contains(u"no storage class is set");
     const Listing listing = store.listing(u"StorageClass"_s);
     const Objects classes = store.all(u"StorageClass"_s);
-    const bool hasDefault = std::ranges::any_of(classes, [](const Object *each) {
+    const Object *const *byDefault = findIf(classes, [](const Object *each) {
         return textAt(at(each->json(), "metadata.annotations"), "storageclass.kubernetes.io/is-default-class")
             == u"true";
     });
-    if ((listing == Listing::Unknown && !isReported) || (classOf(claim).isEmpty() && hasDefault)) {
+    if ((listing == Listing::Unknown && !isReported) || (classOf(claim).isEmpty() && byDefault)) {
         return Problem{ClaimPending, claim.ref}.quoteEvent(event);
     }
     Problem problem{.type = classOf(claim).isEmpty() ? NoDefaultClass : ClassMissing,
@@ -172,6 +174,11 @@ std::optional<Problem> classProblem(const Store &store, const Object &claim)
                     .related = claim.ref};
     problem.culprit = problem.culprit.isNull() ? claim.ref : problem.culprit;
     problem.detail = classes.size() == 1 ? classes.first()->ref.name : QString();
+    if (problem.type == ClassMissing && !classes.isEmpty()) {
+        const QString meant =
+            nearestName(classOf(claim), mapped(classes, [](const Object *each) { return each->ref.name; }));
+        problem.replacement = !meant.isEmpty() ? meant : (byDefault ? *byDefault : classes.first())->ref.name;
+    }
     return problem.quote(claim, "spec.storageClassName")
         .quoteEvent(event)
         // The claim may have been meant for a volume that the source does not have.

@@ -1,2 +1,2 @@
 gordian_add_module(netfilter
-    SOURCES iptablesrules.cpp nftrules.cpp rulematch.cpp traversal.cpp)
+    SOURCES iptablesrules.cpp nftrules.cpp passage.cpp rulematch.cpp traversal.cpp)

@@ -167,6 +167,7 @@ QStringList protocolNames(const QString &protocol, const QString &target)
 {
     return (protocol == u"tcp"        ? u"tcp 6"_s
                 : protocol == u"udp"  ? u"udp 17"_s
+                : protocol == u"ipip" ? u"ipencap ipip ipv4 4"_s
                 : protocol != u"icmp" ? u"none"_s
                 : isIpv6(target)      ? u"icmpv6 ipv6-icmp 58"_s
                                       : u"icmp 1"_s)

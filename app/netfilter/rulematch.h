@@ -40,7 +40,7 @@ struct Interface {
 
 /// What rules can see of a packet at one hook. A negative number is unknown.
 struct PacketFields : Flow {
-    QString protocol; ///< "tcp", "udp", "icmp" or "arp"
+    QString protocol; ///< "tcp", "udp", "icmp", "ipip" or "arp"
     int size = -1; ///< bytes, with the IP header
     int ttl = -1;
     bool isReply = false; ///< else it opens a connection

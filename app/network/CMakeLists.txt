@@ -1,5 +1,5 @@
 gordian_add_module(network
-    SOURCES networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp
+    SOURCES networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp firewall/clustertraffic.cpp firewall/openings.cpp firewall/placement.cpp firewall/rulesyntax.cpp
             infer/attachment.cpp infer/droplocator.cpp infer/dropsources.cpp infer/fixparameters.cpp infer/indirectevidence.cpp
             infer/linkwalk.cpp infer/packetwalk.cpp infer/routelookup.cpp infer/routewalk.cpp
             infer/rulewalk.cpp infer/tunnelwalk.cpp

@@ -89,7 +89,7 @@ QVector<NetworkHop> pathOf(const PlannedTest &test)
     }
     const QVector<NetworkHop> inbound = hopsOn(test, false);
     std::copy(inbound.crbegin(), inbound.crend(), std::back_inserter(path));
-    const bool isLocated = std::ranges::count(path, Dropped, &NetworkHop::state) > 0;
+    const bool isLocated = std::ranges::contains(path, Dropped, &NetworkHop::state);
     NetworkHop::State state = isLocated || test.outcome == NetworkTest::Outcome::Passed ? Passed : Unknown;
     for (NetworkHop &hop : path) {
         if (hop.state != Dropped) {

@@ -88,10 +88,11 @@ QString networkCode(NetworkTest::Outcome outcome)
 
 QString networkCode(NetworkTest::Reason reason)
 {
-    static constexpr std::array kCodes{
-        "none",       "no-pod",      "no-address",  "missing-tool",    "not-permitted",  "not-collected",
-        "unverified", "not-running", "no-upstream", "possible-policy", "lower-path-mtu", "restricted",
-        "changed",    "path-failed", "timeout",     "unreachable",     "refused",        "bad-answer"};
+    static constexpr std::array kCodes{"none",          "no-pod",          "no-address",     "missing-tool",
+                                       "not-permitted", "not-collected",   "unverified",     "not-running",
+                                       "no-upstream",   "possible-policy", "lower-path-mtu", "restricted",
+                                       "changed",       "path-failed",     "pings-blocked",  "overridden",
+                                       "timeout",       "unreachable",     "refused",        "bad-answer"};
     return QLatin1String(kCodes.at(static_cast<size_t>(reason)));
 }
 

@@ -98,6 +98,9 @@ struct NetworkTest {
         Restricted, ///< not sent: an application may be closed to the tested pod by a NetworkPolicy
         Changed, ///< the Service or its endpoints, during the tests
         PathFailed, ///< an application did not respond, but a path that it may depend on fails too
+        PingsBlocked, ///< TCP passes between the same pods, and nothing on the path stops UDP
+        // Passed:
+        Overridden, ///< a Service name leads to the address in `detail`, which accepts connections
         // Failed, Denied:
         Timeout,
         Unreachable, ///< an ICMP error, or no route

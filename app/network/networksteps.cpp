@@ -38,6 +38,9 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
                                     QString::number(isResend ? ResendCount : test.attempts()),
                                     test.source.isEmpty() ? QStringLiteral(".") : node.dnsName}
                             .join(u','));
+            if (test.kind == NetworkTest::Kind::ServiceName) {
+                sent.last() += QStringLiteral(",%1,%2").arg(test.service.address).arg(test.service.port);
+            }
         }
         if (!isResend && test.isBetweenPods() && (test.sender == &node || test.receiver == &node)) {
             const QString &local = test.sender == &node ? test.source : test.target;

@@ -108,7 +108,7 @@ void applyMemberList(const QStringList &names, DatastoreOverview &datastore)
     constexpr qsizetype kMaxMembers = 50;
     QVector<DatastoreMember> &members = datastore.members;
     for (const QString &name : names.mid(0, kMaxMembers)) {
-        if (std::ranges::count(members, name, &DatastoreMember::name) == 0) {
+        if (!std::ranges::contains(members, name, &DatastoreMember::name)) {
             members.emplace_back().name = name;
         }
     }
@@ -327,7 +327,7 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
     }
     overview.allCertificates = certificatesOf(nodes, overview.snapshot.time, knowledge);
     for (const CertificateExpiry &each : std::as_const(overview.allCertificates)) {
-        if (std::ranges::count(overview.certificates, each.groupId, &CertificateExpiry::groupId) == 0) {
+        if (!std::ranges::contains(overview.certificates, each.groupId, &CertificateExpiry::groupId)) {
             overview.certificates.append(each);
         }
     }

@@ -68,7 +68,8 @@ QString commandsOf(const Fix &fix)
             + fieldText("unit", {action.unit}) + fieldText("check", {action.check})
             + fieldText("was", {action.was}) + fieldText("command", {action.command})
             + fieldText("undo", {action.undo}) + fieldText("do", {action.verb})
-            + fieldText("api", {action.apiObject}) + fieldText("field", action.field);
+            + fieldText("api", {action.apiObject}) + fieldText("field", action.field)
+            + fieldText("targets", {action.targets});
         if (action.kind == Action::Kind::Place) {
             text += fieldText("mode", {QString::number(action.mode, 8)})
                 + fieldText("content", {QString::fromUtf8(action.content)});
@@ -179,7 +180,12 @@ QVector<Distribution> PackApprovals::runnable(QVector<Distribution> distribution
 bool PackApprovals::mayPlan(const Fix &fix) const
 {
     return std::ranges::none_of(pending(), [&](const PackCommands &pack) {
-        return pack.fixes.contains(fix.id) || pack.distributions.contains(fix.distribution.id);
+        // A fix that is made of others, or of changes and their readers, has another ID.
+        const auto isOfPack = [&](const QString &each) {
+            return pack.fixes.contains(each.section(u'@', 0, 0));
+        };
+        return pack.fixes.contains(fix.id) || std::ranges::any_of(fix.revisions, isOfPack)
+            || pack.distributions.contains(fix.distribution.id);
     });
 }
 

@@ -89,7 +89,7 @@ Result<UnpackedKnowledge> builtInKnowledge()
         packs.append(source.pack);
     }
     packs.removeDuplicates();
-    return KnowledgeBase::load(sources).map([&](const KnowledgeBase &read) {
+    return KnowledgeBase::load(sources).transform([&](const KnowledgeBase &read) {
         return UnpackedKnowledge{read, packs};
     });
 }
@@ -134,7 +134,7 @@ Result<void> PluginHost::load(const QStringList &directories, const QStringList 
 {
     Result<UnpackedKnowledge> builtIn = builtInKnowledge();
     if (!builtIn) {
-        return tl::unexpected(builtIn.error());
+        return std::unexpected(builtIn.error());
     }
     m_knowledge = std::move(builtIn->knowledge);
     m_plugins = builtIn->packs;

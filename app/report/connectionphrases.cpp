@@ -131,6 +131,12 @@ const RuleMessage kRules[] = {
          "report",
          "A symlink next to the inventory could point to any of your files, so it is not read. If you trust "
          "it, replace it with a copy, or use the output of ansible-inventory --list.")},
+    {"unread variables: ",
+     QT_TRANSLATE_NOOP(
+         "report",
+         "This file could set the address or the account of the node, and was not read. Correct it, specify "
+         "the "
+         "node directly, or use the output of ansible-inventory --list, which can decrypt a vault.")},
     {"template in ",
      QT_TRANSLATE_NOOP("report",
                        "Only Ansible can resolve this template. Set a literal value in the inventory, or "
@@ -272,6 +278,12 @@ QString Phrases::leftOut(const SkippedHost &left) const
             "report",
             "%1 is a cloud or Rancher endpoint, not a node; list nodes with kubectl get nodes -o wide"),
         QT_TRANSLATE_NOOP("report", "%1 is the same node as %2"),
+        QT_TRANSLATE_NOOP("report", "%1 is encrypted; any connection settings in it are not applied"),
+        QT_TRANSLATE_NOOP("report", "%1 is encrypted, so its hosts are not contacted"),
+        QT_TRANSLATE_NOOP("report", "%1 is not a valid YAML mapping, so its hosts are not contacted"),
+        QT_TRANSLATE_NOOP("report", "%1 cannot be read, so its hosts are not contacted"),
+        QT_TRANSLATE_NOOP("report", "%1 is too large, so its hosts are not contacted"),
+        QT_TRANSLATE_NOOP("report", "%1 is behind a symlink, so its hosts are not contacted"),
     };
     const QString words = translate(reasons[static_cast<int>(left.why)]);
     return left.why == SkippedHost::Why::SameMachine ? words.arg(left.name, left.instead)

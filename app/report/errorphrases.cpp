@@ -96,6 +96,12 @@ const LimitPhrase kBounds[] = {
      false},
     {"cluster-exists", QT_TRANSLATE_NOOP("report", "A cluster named %2 already exists."), false},
     {"cluster-missing", QT_TRANSLATE_NOOP("report", "There is no saved cluster named %2."), false},
+    {"cluster-damaged",
+     QT_TRANSLATE_NOOP(
+         "report",
+         "The file of cluster %2 is damaged. Its nodes, schedule and intact checks are used, and the "
+         "file is kept under another name before it is changed."),
+     false},
     {"baseline-unusable",
      QT_TRANSLATE_NOOP("report",
                        "%2 is damaged or belongs to another cluster, and is ignored. The next healthy check "
@@ -171,7 +177,7 @@ const LimitPhrase kBounds[] = {
     {"indirect", QT_TRANSLATE_NOOP("report", "Cannot read %1 directly. Use the output of: %2"), false},
     {"nobody", QT_TRANSLATE_NOOP("report", "No nodes found in %1."), false},
     {"encrypted",
-     QT_TRANSLATE_NOOP("report", "%1 is encrypted. Decrypt it first: ansible-vault view FILE > hosts.ini"),
+     QT_TRANSLATE_NOOP("report", "%1 is encrypted. Use the output of ansible-inventory --list instead."),
      false},
     {"port", QT_TRANSLATE_NOOP("report", "%1: invalid port \"%2\". Use a number from 1 to 65535."), false},
     {"range", QT_TRANSLATE_NOOP("report", "Invalid range in %1. Use the format [1:9] or [a:f]."), false},

@@ -58,7 +58,7 @@ const char *const kFixErrorTexts[] = {
     QT_TRANSLATE_NOOP("report", "The changes were undone, but these services have not come back: %1"),
     QT_TRANSLATE_NOOP("report", "Upload failed: %1")};
 const char *const kStates[] = {QT_TRANSLATE_NOOP("report", "not started"),
-                               QT_TRANSLATE_NOOP("report", "started; no changes yet"),
+                               QT_TRANSLATE_NOOP("report", "started; no changes recorded"),
                                QT_TRANSLATE_NOOP("report", "applying"),
                                QT_TRANSLATE_NOOP("report", "verifying"),
                                QT_TRANSLATE_NOOP("report", "applied and verified"),

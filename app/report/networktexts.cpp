@@ -37,6 +37,10 @@ const char *testReasonText(NetworkTest::Reason reason)
         return QT_TRANSLATE_NOOP("report", "The Service changed during the tests");
     case PathFailed:
         return QT_TRANSLATE_NOOP("report", "Inconclusive while other tests fail");
+    case PingsBlocked:
+        return QT_TRANSLATE_NOOP("report", "Pings are blocked, but connections work");
+    case Overridden:
+        return QT_TRANSLATE_NOOP("report", "The name is overridden with a working address");
     case Timeout:
         return QT_TRANSLATE_NOOP("report", "Timeout");
     case Unreachable:

@@ -54,6 +54,10 @@ QString reportName(const ReportInput &input, NodeNaming naming);
 /// the new one. Errors: UnrelatedFile if the existing file is not a Gordian report.
 Result<void> writeFile(const QString &path, const QByteArray &bytes,
                        OverwritePolicy replacing = OverwritePolicy::GordianFilesOnly);
+/// writeFile() for a file that the user may edit. Unless the existing file is exactly as Gordian exported it,
+/// it is kept beside the new one. Returns its new name, for the user, or an empty string.
+Result<QString> exportFile(const QString &path, const QByteArray &bytes,
+                           OverwritePolicy replacing = OverwritePolicy::GordianFilesOnly);
 /// Checks, without writing, whether the write would succeed; the disk may still fill up.
 Result<void> mayWriteFile(const QString &path);
 

@@ -3,7 +3,6 @@
 #include "report/reportcontext.h"
 
 #include "casefile/casestore.h"
-#include "core/lists.h"
 #include "core/overallhealth.h"
 
 #include <QSet>
@@ -28,19 +27,6 @@ QString ReportContext::asked(const QString &probe, const QString &command) const
         return QStringView(u"|;&$`{}\n\\").contains(letter);
     });
     return plain && !command.isEmpty() && command.size() <= kLengthLimit ? command : probeTitle(probe);
-}
-
-QString ReportContext::logTitle(const QString &reference) const
-{
-    const QString node = reference.section(QLatin1Char('/'), 0, 0);
-    const QString id = reference.section(QLatin1Char('/'), 1);
-    const Signature *signature = input.knowledge.signature(id);
-    return QStringLiteral("%1: %2").arg(nodeName(node), signature ? in(signature->title) : id);
-}
-
-const Finding *ReportContext::finding(const QString &reference) const
-{
-    return findBy(diagnosis().findings, reference, findingKey);
 }
 
 QVector<const Finding *> ReportContext::unexplained() const

@@ -39,10 +39,7 @@ public:
     QString probeTitle(const QString &probe) const { return words.probeTitle(probe); }
     /// The command as it would be typed; for a whole script, the probe's title instead.
     QString asked(const QString &probe, const QString &command) const;
-    /// Meaning and location of the "node/signature" log lines: "kubelet on cp-1: the API refuses".
-    QString logTitle(const QString &reference) const;
 
-    const Finding *finding(const QString &reference) const; ///< by "node/check"
     QVector<const Finding *> unexplained() const; ///< symptoms that no cause explains
     /// The sudoers lines to request from the node's admin; empty if no output is missing for lack of
     /// privileges.

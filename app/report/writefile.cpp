@@ -4,8 +4,11 @@
 
 #include "core/untrustedfile.h"
 
+#include <QCryptographicHash>
+#include <QDir>
 #include <QFileInfo>
 #include <QSaveFile>
+#include <QStandardPaths>
 
 #include <algorithm>
 #include <cerrno>
@@ -19,7 +22,7 @@ namespace {
 constexpr qint64 kBlock = 256 * 1024;
 
 /// Uses markers present in all report versions: the HTML generator, the JSON schema, the PDF creator in
-/// UTF-16, the iCalendar product ID, the last Markdown line.
+/// UTF-16, the iCalendar product ID, the Markdown footer.
 bool isGordianFile(QFile &file)
 {
     static const struct {
@@ -34,7 +37,7 @@ bool isGordianFile(QFile &file)
                                           [&](const auto &each) { return read.startsWith(each.start); });
     if (kind == std::end(kinds)) {
         file.seek(std::max(qint64(0), file.size() - kBlock));
-        return file.readAll().trimmed().split('\n').constLast().contains(" \xc2\xb7 Gordian ");
+        return file.readAll().contains(" \xc2\xb7 Gordian ");
     }
     while (!read.contains(kind->mark) && !file.atEnd()) {
         read = read.right(kind->mark.size()) + file.read(kBlock);
@@ -85,7 +88,7 @@ Result<void> writeToDevice(const QString &path, const QByteArray &bytes)
     if (auto opened = openForAppending(device); !opened) {
         return opened;
     }
-    return writeAll(device, bytes) ? Result<void>{} : tl::unexpected(writeError(device, path));
+    return writeAll(device, bytes) ? Result<void>{} : std::unexpected(writeError(device, path));
 }
 
 /// Renaming would replace a device or pipe with a file: root could replace /dev/null.
@@ -105,10 +108,69 @@ Result<void> checkOverwrite(const QString &path)
     if (isCaseFile(path)) {
         error.context.insert(QStringLiteral("bound"), QStringLiteral("case"));
     }
-    return tl::unexpected(error);
+    return std::unexpected(error);
+}
+
+/// One digest per line, of the latest exports. They are not in the files themselves, because not every format
+/// has a place for one. Losing them costs only a needless copy.
+QString exportDigestsPath()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation)
+        + QStringLiteral("/gordian/export-digests");
+}
+
+QByteArray exportDigests()
+{
+    QFile file(exportDigestsPath());
+    return openForReading(file).transform([&] { return file.readAll(); }).value_or(QByteArray());
+}
+
+QByteArray digestLineOf(const QByteArray &bytes)
+{
+    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex() + '\n';
+}
+
+void rememberExport(const QByteArray &bytes)
+{
+    constexpr qsizetype kMaxDigests = 2000;
+    const QByteArray line = digestLineOf(bytes);
+    QDir().mkpath(QFileInfo(exportDigestsPath()).path());
+    std::ignore = writeFile(exportDigestsPath(),
+                            (exportDigests().replace(line, "") + line).right(kMaxDigests * line.size()),
+                            OverwritePolicy::Anything);
+}
+
+/// Whether replacing the file with `bytes` loses nothing of the user's.
+bool isUntouchedExport(const QString &path, const QByteArray &bytes)
+{
+    constexpr qint64 kMaxExportBytes = qint64(512) * 1024 * 1024;
+    QFile file(path);
+    const auto there = openForReading(file).and_then([&] { return readAtMost(file, kMaxExportBytes); });
+    return there && (*there == bytes || exportDigests().contains(digestLineOf(*there)));
 }
 
 } // namespace
+
+Result<QString> exportFile(const QString &path, const QByteArray &bytes, OverwritePolicy replacing)
+{
+    if (isOwnedByOtherUser(path) || isDevice(path)) {
+        return writeFile(path, bytes, replacing).transform([] { return QString(); });
+    }
+    const QFileInfo there(path);
+    const bool mustKeep = there.isFile() && there.size() > 0 && !isUntouchedExport(path, bytes);
+    return (replacing == OverwritePolicy::GordianFilesOnly ? checkOverwrite(path) : Result<void>())
+        .and_then([&] { return mustKeep ? keepBeside(path) : QString(); })
+        .and_then([&](const QString &kept) -> Result<QString> {
+            if (const auto written = writeFile(path, bytes, OverwritePolicy::Anything); !written) {
+                if (mustKeep) {
+                    QFile::remove(kept); // the original is intact
+                }
+                return std::unexpected(written.error());
+            }
+            rememberExport(bytes);
+            return kept;
+        });
+}
 
 Result<void> mayWriteFile(const QString &path)
 {
@@ -148,7 +210,7 @@ Result<void> writeFile(const QString &path, const QByteArray &bytes, OverwritePo
     // Set before writing any data, and also over a world-readable file, whose mode would be inherited.
     if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || !file.setPermissions(kOwnerOnly)
         || !writeAll(file, bytes) || !file.commit()) {
-        return tl::unexpected(writeError(file, path));
+        return std::unexpected(writeError(file, path));
     }
     return {};
 }

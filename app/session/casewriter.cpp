@@ -5,6 +5,7 @@
 
 #include "casefile/casestore.h"
 
+#include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QFileInfo>
 #include <QTimer>
@@ -66,8 +67,9 @@ Result<void> CaseWriter::prepareNew(const QString &path, const Case &initial)
         auto result = CaseStore::create(path, initial);
         if (result) {
             m_stores->prepared = std::move(*result);
+            reportKeptFile(*m_stores->prepared);
         } else {
-            outcome = tl::unexpected(result.error());
+            outcome = std::unexpected(result.error());
         }
         return outcome.has_value();
     });
@@ -80,7 +82,7 @@ Result<Case> CaseWriter::prepareExisting(const QString &path)
     prepare(path, [&] {
         auto opened = CaseStore::open(path);
         if (!opened) {
-            outcome = tl::unexpected(opened.error());
+            outcome = std::unexpected(opened.error());
             return false;
         }
         outcome = (*opened)->load();
@@ -109,6 +111,33 @@ void CaseWriter::report(const QString &path, const Error &error)
     });
 }
 
+void CaseWriter::reportKeptFile(CaseStore &store)
+{
+    if (const QString copy = store.takeKeptFile(); !copy.isEmpty()) {
+        QMetaObject::invokeMethod(this, [this, path = store.path(), copy] { emit kept(path, copy); });
+    }
+}
+
+Result<void> CaseWriter::keepCopy()
+{
+    Result<void> outcome;
+    const auto work = [&] {
+        if (m_stores->current) {
+            outcome = m_stores->current->keepCopy();
+            reportKeptFile(*m_stores->current);
+        }
+    };
+    QMetaObject::invokeMethod(m_worker, work, Qt::BlockingQueuedConnection);
+    return outcome;
+}
+
+void CaseWriter::finish()
+{
+    QMetaObject::invokeMethod(
+        m_worker, [] {}, Qt::BlockingQueuedConnection);
+    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+}
+
 void CaseWriter::continueWith(const QString &path)
 {
     m_path = path;
@@ -129,16 +158,14 @@ void CaseWriter::copyTo(const QString &path, const Case &whole)
     ++m_copying;
     QMetaObject::invokeMethod(m_worker, [this, path, whole, switches = m_switches] {
         const bool same = m_stores->current && QFileInfo(m_stores->current->path()) == QFileInfo(path);
-        if (same) {
-            m_stores->current.reset(); // two connections would block each other's WAL checkpoints
-        }
-        auto result = CaseStore::create(path, whole, OverwritePolicy::Anything);
-        const Result<void> outcome = result ? Result<void>() : Result<void>(tl::unexpected(result.error()));
-        if (!result && same) {
-            result = CaseStore::open(path);
-        }
-        if (result) {
-            m_stores->current = std::move(*result);
+        const auto createNew = [&] {
+            return CaseStore::create(path, whole, OverwritePolicy::Anything)
+                .transform([&](std::unique_ptr<CaseStore> &&store) { m_stores->current = std::move(store); });
+        };
+        const Result<void> outcome =
+            same ? m_stores->current->fill(whole, CaseStore::Origin::ThisFile) : createNew();
+        if (m_stores->current) {
+            reportKeptFile(*m_stores->current);
         }
         QMetaObject::invokeMethod(this, [this, path, outcome, switches] {
             --m_copying;
@@ -168,6 +195,7 @@ void CaseWriter::enqueue(Job job)
         if (!written) {
             report(path, written.error());
         }
+        reportKeptFile(*m_stores->current);
     });
     gather(CheckpointTrigger::Write);
 }
@@ -240,6 +268,11 @@ void CaseWriter::setTitle(const QString &title)
 void CaseWriter::setNotes(const QString &notes)
 {
     enqueue([notes](CaseStore &store) { return store.setNotes(notes); });
+}
+
+void CaseWriter::clearDamage()
+{
+    enqueue([](CaseStore &store) { return store.clearDamage(); });
 }
 
 void CaseWriter::setBaseline(const Baseline &baseline)

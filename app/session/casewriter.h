@@ -39,6 +39,10 @@ public:
     /// data added meanwhile.
     void copyTo(const QString &path, const Case &whole);
     QString path() const { return m_path; }
+    /// CaseStore::keepCopy(), after the queued writes. Blocks.
+    Result<void> keepCopy();
+    /// Blocks until the queued writes are done, and emits their signals.
+    void finish();
 
     void put(const NodeRecord &record);
     void put(const Artifact &artifact);
@@ -51,12 +55,14 @@ public:
     void setBaseline(const Baseline &baseline);
     /// While set, readers of the file are told that it is incomplete.
     void setUnfinished(bool unfinished);
+    void clearDamage();
 
 signals:
     /// Once per file: later writes are still tried; the full case stays in memory.
     void failed(const gordian::Error &error);
     void copied(const QString &path);
     void copyFailed(const gordian::Error &error);
+    void kept(const QString &path, const QString &copy); ///< the earlier contents of a file
 
 private:
     using Job = std::function<Result<void>(CaseStore &)>;
@@ -64,6 +70,7 @@ private:
     enum class CheckpointTrigger { Wave, Write };
     void gather(CheckpointTrigger pace);
     void report(const QString &path, const Error &error); ///< on m_thread
+    void reportKeptFile(CaseStore &store); ///< on m_thread
     void prepare(const QString &path, const std::function<bool()> &make);
 
     struct Stores; ///< touched on m_thread only

@@ -35,7 +35,7 @@ void addNetworkTests(CollectionPlan &plan, const Case &investigated, const QSet<
     for (const NodeRecord &record : investigated.nodes) {
         const QString &id = record.node.id;
         if (!record.failure && !unverified.contains(id) && takesNetworkSteps(investigated, id)
-            && std::ranges::count(plan.nodes, id, &Node::id) == 0) {
+            && !std::ranges::contains(plan.nodes, id, &Node::id)) {
             peers.insert(id);
             plan.nodes.append(record.node);
         }

@@ -11,7 +11,7 @@ Result<ExportedCase> anonymized(const ExportedCase &original, const PluginHost &
                                 const Phrases &phrases)
 {
     return anonymize({original.investigated, original.diagnosis, plugins.knowledge()})
-        .map([&](const AnonymizedCase &result) {
+        .transform([&](const AnonymizedCase &result) {
             const Diagnosis judged =
                 DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(result.investigated);
             return ExportedCase{result.investigated, judged, result.map,
@@ -21,7 +21,7 @@ Result<ExportedCase> anonymized(const ExportedCase &original, const PluginHost &
 
 Result<ExportedCase> readDiagnosedCase(const QString &path, const PluginHost &plugins)
 {
-    return CaseStore::read(path).map([&](const Case &saved) {
+    return CaseStore::read(path).transform([&](const Case &saved) {
         return ExportedCase{saved, DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(saved)};
     });
 }

@@ -3,13 +3,14 @@
 
 #include "session/filereading.h"
 
-#include "casefile/bundle.h"
 #include "casefile/casebudget.h"
 #include "casefile/casestore.h"
-#include "casefile/filetexts.h"
 #include "collect/transcript.h"
 #include "core/privatefile.h"
 #include "diagnose/diagnose.h"
+#include "import/bundle.h"
+#include "import/filetexts.h"
+#include "import/pastedtext.h"
 #include "inventory/inventory.h"
 #include "report/summary/narrative.h"
 #include "report/summary/relatedrunbooks.h"
@@ -124,14 +125,15 @@ Result<void> readText(const QString &path, qsizetype most, CaseInputs &material)
     TextSource source(path);
     auto block = source.open().and_then([&] { return source.next(); });
     if (!block) {
-        return tl::unexpected(block.error());
+        return std::unexpected(block.error());
     }
     if (isTranscript(*block) && QFileInfo(path).isFile()) {
         material.transcriptFiles.append(path);
         return {};
     }
     if (isTranscript(*block)) {
-        return source.rest().map([&](const QByteArray &rest) { material.transcripts.append(*block + rest); });
+        return source.rest().transform(
+            [&](const QByteArray &rest) { material.transcripts.append(*block + rest); });
     }
     LongText text(most);
     for (; block && !block->isEmpty(); block = source.next()) {
@@ -139,7 +141,7 @@ Result<void> readText(const QString &path, qsizetype most, CaseInputs &material)
     }
     const bool isNamed = path != QLatin1String("-");
     material.texts.append({isNamed ? QFileInfo(path).absoluteFilePath() : QString(), text.take()});
-    return block ? Result<void>() : tl::unexpected(block.error());
+    return block ? Result<void>() : std::unexpected(block.error());
 }
 
 /// Detects distributions by their unique paths. A server's output also has agent paths, so a node's first
@@ -171,7 +173,7 @@ Result<void> checkLimits(const CaseInputs &material)
                   {"unpacked", material.bundledBytes, limits.unpacked}};
     for (const auto &each : bounds) {
         if (each.count > each.most) {
-            return tl::unexpected(tooLarge(material.source, QLatin1String(each.bound), each.most));
+            return std::unexpected(tooLarge(material.source, QLatin1String(each.bound), each.most));
         }
     }
     return {};
@@ -185,7 +187,7 @@ Result<void> gather(const QString &path, const KnowledgeBase &knowledge, qsizety
     if (path != QLatin1String("-") && isBundle(path)) {
         auto bundle = caseFromBundle(path, knowledge.probes());
         if (!bundle) {
-            return tl::unexpected(bundle.error());
+            return std::unexpected(bundle.error());
         }
         detectDistributions(*bundle, knowledge);
         material.bundledNodes += bundle->nodes.size();
@@ -207,7 +209,7 @@ Result<Case> caseOf(const CaseInputs &material, const KnowledgeBase &knowledge)
     detectDistributions(whole, knowledge);
     auto fleet = readTranscripts(material.transcriptFiles, knowledge);
     if (!fleet) {
-        return tl::unexpected(fleet.error());
+        return std::unexpected(fleet.error());
     }
     for (TranscribedNode &node : *fleet) {
         add(std::move(node), whole);
@@ -215,7 +217,7 @@ Result<Case> caseOf(const CaseInputs &material, const KnowledgeBase &knowledge)
     for (const QByteArray &text : material.transcripts) {
         auto node = readTranscript(text, knowledge.probes(), knowledge.distributions());
         if (!node) {
-            return tl::unexpected(node.error());
+            return std::unexpected(node.error());
         }
         add(std::move(*node), whole);
     }
@@ -314,7 +316,7 @@ Result<InputFiles> separateSavedCase(const QStringList &paths)
         if (!read && isNotCaseFile(read.error())) {
             files.raw.append(path);
         } else if (!read) {
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         } else if (files.saved) {
             return failure(
                 ErrorCode::Malformed, path,
@@ -344,7 +346,7 @@ Result<Case> caseFromRawFiles(const QStringList &paths, const KnowledgeBase &kno
     const QStringList all = expandFleetPaths(paths);
     for (const QString &path : all) {
         if (auto gathered = gather(path, knowledge, kMaxText / all.size(), material); !gathered) {
-            return tl::unexpected(gathered.error());
+            return std::unexpected(gathered.error());
         }
     }
     return caseFrom(material, knowledge);

@@ -78,7 +78,7 @@ Result<QVector<TranscribedNode>> readTranscripts(const QStringList &paths, const
     QVector<TranscribedNode> nodes;
     for (const Result<TranscribedNode> &read : QtConcurrent::blockingMapped(&readers, paths, readOne)) {
         if (!read) {
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         }
         nodes.append(*read);
     }

@@ -6,12 +6,12 @@
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
 #include "core/freshness.h"
-#include "guard/secretfilter.h"
 #include "network/networksteps.h"
 #include "report/opinion/modelanswer.h"
 #include "session/casewriter.h"
 #include "session/collectionplan.h"
 #include "session/diagnosisrunner.h"
+#include "session/fixing/journaledits.h"
 #include "session/fixing/sametarget.h"
 #include "session/log.h"
 
@@ -30,6 +30,7 @@ struct Investigation::Private {
     }
 
     Collector *collectorOf(const QString &node) const { return collectorByNode.value(node); }
+    void recordDiagnosis(Investigation &owner, const Diagnosis &found);
     void recordNode(Investigation &owner, const NodeRecord &record);
     void recordArtifact(Investigation &owner, const Artifact &artifact);
     void dropLeftovers(const QString &node);
@@ -154,8 +155,10 @@ Investigation::Investigation(const PluginHost &plugins, TransportFactory &transp
     : QObject(parent),
       d(std::make_unique<Private>(plugins, transports))
 {
-    connect(&d->runner, &DiagnosisRunner::diagnosed, this, &Investigation::handleDiagnosis);
+    connect(&d->runner, &DiagnosisRunner::diagnosed, this,
+            [this](const Diagnosis &found) { d->recordDiagnosis(*this, found); });
     connect(&d->writer, &CaseWriter::failed, this, &Investigation::savingFailed);
+    connect(&d->writer, &CaseWriter::kept, this, &Investigation::fileKept);
     connect(&d->writer, &CaseWriter::copied, this, &Investigation::saved);
     connect(&d->writer, &CaseWriter::copyFailed, this, &Investigation::savingFailed);
 }
@@ -189,22 +192,25 @@ const std::optional<Changes> &Investigation::changes() const
 }
 
 // During collection, old and new output mix into a state that never existed: compare only at the end.
-void Investigation::handleDiagnosis(const Diagnosis &diagnosis)
+void Investigation::Private::recordDiagnosis(Investigation &owner, const Diagnosis &found)
 {
-    d->diagnosis = diagnosis;
-    if (!isDiagnosing()) {
-        d->unverifiedInDiagnosis = d->unverified;
+    diagnosis = found;
+    if (!owner.isDiagnosing()) {
+        unverifiedInDiagnosis = unverified;
     }
-    if (d->previousDiagnosis && !isBusy()) {
-        d->changes = changesBetween(*d->previousDiagnosis, diagnosis);
-        d->changes->since = d->previousAt;
+    if (previousDiagnosis && !owner.isBusy()) {
+        changes = changesBetween(*previousDiagnosis, found);
+        changes->since = previousAt;
     }
-    emit diagnosisChanged();
+    emit owner.diagnosisChanged();
 }
 
-void Investigation::withholdOffer(const QString &offer)
+void Investigation::withholdOffer(const QString &offer, const QString &instead)
 {
     for (CauseVerdict &cause : d->diagnosis.causes) {
+        if (cause.firstOffer() == offer) {
+            std::ranges::stable_partition(cause.fixes, [&](const Fix &each) { return each.id == instead; });
+        }
         cause.isOfferRefused |= cause.firstOffer() == offer;
     }
     emit offerWithheld();
@@ -270,7 +276,7 @@ Result<void> Investigation::openFile(const QString &path)
         resumed = CaseStore::read(path);
     }
     if (!resumed) {
-        return tl::unexpected(resumed.error());
+        return std::unexpected(resumed.error());
     }
     replaceCase(std::move(*resumed));
     return {};
@@ -287,7 +293,8 @@ Result<void> Investigation::saveAs(const QString &path)
 
 void Investigation::resume(const Case &opened, const QString &path)
 {
-    replaceCase(opened, path);
+    // Writing to a damaged file would spoil what a better tool could still recover.
+    replaceCase(opened, opened.damage && opened.damage->isInFile ? QString() : path);
 }
 
 void Investigation::saveLater(const QString &path)
@@ -298,6 +305,16 @@ void Investigation::saveLater(const QString &path)
 QString Investigation::filePath() const
 {
     return d->writer.path();
+}
+
+Result<void> Investigation::keepEvidence()
+{
+    return d->investigated.artifacts.isEmpty() ? Result<void>() : d->writer.keepCopy();
+}
+
+void Investigation::finishWriting()
+{
+    d->writer.finish();
 }
 
 void Investigation::replaceCase(Case replacement, const QString &resumePath)
@@ -316,6 +333,9 @@ void Investigation::replaceCase(Case replacement, const QString &resumePath)
     d->changes.reset();
     d->unverified = d->unverifiedInDiagnosis = dropAmbiguousRecords(replacement);
     d->investigated = std::move(replacement);
+    if (d->investigated.damage) {
+        d->investigated.damage->isInFile = false; // it is only ever written to another file
+    }
     d->isBaselineFromFile = d->investigated.baseline.exists();
     // "Local" meant the machine that saved the case. Here it would collect this workstation's files.
     for (NodeRecord &record : d->investigated.nodes) {
@@ -329,9 +349,9 @@ void Investigation::replaceCase(Case replacement, const QString &resumePath)
 void Investigation::setBaseline(const Baseline &baseline)
 {
     d->isBaselineFromFile = false;
-    if (d->investigated.baseline != baseline) {
-        d->investigated.baseline = baseline;
-        d->writer.setBaseline(baseline);
+    if (const Baseline whole = withOwnEdits(baseline, d->investigated); d->investigated.baseline != whole) {
+        d->investigated.baseline = whole;
+        d->writer.setBaseline(whole);
         if (!d->investigated.artifacts.isEmpty()) {
             d->runner.request(d->investigated);
         }
@@ -340,7 +360,7 @@ void Investigation::setBaseline(const Baseline &baseline)
 
 void Investigation::setNotes(const QString &notes)
 {
-    d->investigated.notes = withoutSecrets(notes.trimmed());
+    d->investigated.notes = notes;
     d->writer.setNotes(d->investigated.notes);
     emit notesChanged();
 }
@@ -470,9 +490,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
     if (nodes.isEmpty()) {
         return;
     }
-    if (d->isBaselineFromFile) {
-        setBaseline({});
-    }
+    setBaseline(d->isBaselineFromFile ? Baseline() : d->investigated.baseline);
     if (!isCollecting() && since == ChangeBaseline::LastRun) {
         d->keepDiagnosis(nodes);
     }
@@ -543,6 +561,10 @@ void Investigation::Private::dropLeftovers(const QString &node)
         return;
     }
     unverified.remove(node);
+    if (investigated.damage && unverified.isEmpty()) {
+        investigated.damage.reset();
+        writer.clearDamage();
+    }
     removeArtifacts([&](const Artifact &artifact) {
         return artifact.node == node && !probes.contains(artifact.probe) && !isNetworkTestOutput(artifact);
     });

@@ -57,13 +57,17 @@ public:
     void resume(const Case &opened, const QString &path = {});
     void saveLater(const QString &path); ///< emits saved() or savingFailed()
     QString filePath() const; ///< empty: not on disk yet
+    /// Copies the case file, before a collection that the user did not ask for replaces its evidence. Blocks;
+    /// emits fileKept(). Does nothing without a file or without evidence.
+    Result<void> keepEvidence();
+    /// Blocks until all data is written, and emits the signals that are due.
+    void finishWriting();
 
     /// What the next diagnoses are compared with. Reverts write its files to nodes, so the baseline of an
     /// opened case is dropped when a node is collected, unless it was set here.
     void setBaseline(const Baseline &baseline);
     void setChangeMarks(const ChangeMarks &marks); ///< emits changesMarked()
-    /// The operator's notes for the report. They are kept without the secrets that the filter recognizes.
-    void setNotes(const QString &notes);
+    void setNotes(const QString &notes); ///< the operator's, for the report
 
     /// Adds the new nodes, assigns IDs and returns them.
     QStringList addNodes(const QVector<Node> &nodes);
@@ -92,8 +96,9 @@ public:
     void note(const RunEntry &entry);
     /// Adds or updates a fix's transcript.
     void put(const FixRunRecord &record);
-    /// Sets CauseVerdict::isOfferRefused for this fix or recovery, until the next diagnosis.
-    void withholdOffer(const QString &offer);
+    /// Sets CauseVerdict::isOfferRefused for this fix or recovery, until the next diagnosis. A cause that has
+    /// the fix `instead` offers that one first.
+    void withholdOffer(const QString &offer, const QString &instead = {});
 
     PendingQuestions &questions() const;
 
@@ -109,6 +114,7 @@ signals:
     void offerWithheld(); ///< only the next step of diagnosis() has changed
     void collectingChanged(bool collecting);
     void saved(const QString &path);
+    void fileKept(const QString &path, const QString &kept); ///< the earlier contents of the case file
     void savingFailed(
         const gordian::Error &error); ///< the case file could not be written; the case is kept in memory
 
@@ -116,7 +122,6 @@ private:
     void collectNodes(const QVector<Node> &nodes, const CollectOptions &options, ChangeBaseline since);
     void replaceCase(Case replacement, const QString &resumePath = {});
     void follow(Collector &collector);
-    void handleDiagnosis(const Diagnosis &diagnosis);
 
     struct Private;
     std::unique_ptr<Private> d;

@@ -41,19 +41,17 @@ public:
     {
     }
 
-    /// What it prints. Errors: Malformed, with the last line of its messages as the detail.
+    /// What it prints. Errors: Malformed, with its own error as the detail.
     Result<QByteArray> output(const QStringList &arguments,
                               const std::function<void(const QString &)> &onPrompt = {}) const;
-    Result<Json> run(const QStringList &arguments,
-                     const std::function<void(const QString &)> &onPrompt = {}) const
+    Result<Json> run(const QStringList &arguments) const
     {
-        return output(arguments, onPrompt).and_then([](const QByteArray &text) {
-            return parseJsonObject(text);
-        });
+        return output(arguments).and_then([](const QByteArray &text) { return parseJsonObject(text); });
     }
-    Result<Json> get(const QString &path, const std::function<void(const QString &)> &onPrompt = {}) const
+    Result<QByteArray> get(const QString &path,
+                           const std::function<void(const QString &)> &onPrompt = {}) const
     {
-        return run(
+        return output(
             {u"get"_s, u"--raw="_s + path, onPrompt ? u"--request-timeout=5m"_s : u"--request-timeout=30s"_s},
             onPrompt);
     }
@@ -82,14 +80,12 @@ Result<QByteArray> Kubectl::output(const QStringList &arguments,
             process.kill();
         }
     }
-    said = QString(said + QString::fromUtf8(process.readAllStandardError())).trimmed().section(u'\n', -1);
+    said = kube::errorIn(said + QString::fromUtf8(process.readAllStandardError()));
     if (process.error() != QProcess::FailedToStart && process.exitStatus() == QProcess::NormalExit
         && process.exitCode() == 0) {
         return process.readAllStandardOutput();
     }
-    static const QRegularExpression frame(uR"(^error: |[.?]$)"_s);
-    return failure(ErrorCode::Malformed,
-                   withoutSecrets(said.isEmpty() ? process.errorString() : said.remove(frame)));
+    return failure(ErrorCode::Malformed, said.isEmpty() ? process.errorString() : said);
 }
 
 bool isOwnKubeconfig(const QString &file)
@@ -116,40 +112,49 @@ QString localAccessOf(const Json &user)
     return shellLine(words);
 }
 
-/// Appends the list's objects to `lines`, page by page.
-Result<void> readList(const Kubectl &kubectl, const kube::Kind &kind, const QString &space, QByteArray &lines)
+/// Appends the list's objects to `lines`, page by page, and then the line that ends it. Returns why it
+/// failed.
+std::optional<kube::ListError> readList(const Kubectl &kubectl, const kube::Kind &kind, const QString &space,
+                                        QByteArray &lines)
 {
     QString token;
     for (int page = 0; page < kMaxPages; ++page) {
-        const auto list = kubectl.get(kind.listPath(space) + u"&continue="_s
-                                      + QString::fromLatin1(QUrl::toPercentEncoding(token)));
-        if (!list || !list->contains("items")) {
-            return failure(ErrorCode::Malformed, list ? QString() : list.error().detail);
+        const auto reply = kubectl.get(kind.listPath(space) + u"&continue="_s
+                                       + QString::fromLatin1(QUrl::toPercentEncoding(token)));
+        if (!reply) {
+            return kube::ListError{reply.error().detail};
         }
-        for (const Json &item : itemsAt(*list, "items")) {
+        const Json list = parseJsonObject(*reply).value_or(Json());
+        if (!list.contains("items")) {
+            // Anything but a web page or a message may be part of a list, with the secrets of its objects.
+            const bool isPage = reply->trimmed().startsWith('<');
+            return kube::ListError{
+                kube::errorIn(isPage ? QString::fromUtf8(*reply) : textAt(list, "message")), true};
+        }
+        for (const Json &item : itemsAt(list, "items")) {
             lines += kube::storedLine(item, kind);
         }
-        token = kube::textOf(*list, "metadata.continue");
+        token = kube::textOf(list, "metadata.continue");
         if (token.isEmpty()) {
             lines += kube::listLine(kind, space, true);
-            return {};
+            return std::nullopt;
         }
     }
-    return failure(ErrorCode::TooLarge);
+    return kube::ListError{{}, true};
 }
 
 /// An account that may not list the whole cluster can often list its own namespace.
 QByteArray objectsOf(const Kubectl &kubectl, const kube::Kind &kind, const QString &ownSpace)
 {
     QByteArray lines;
-    const auto read = readList(kubectl, kind, {}, lines);
-    if (read || read.error().detail.contains(u"(NotFound)")) { // an older server lacks the API
+    const auto error = readList(kubectl, kind, {}, lines);
+    if (!error) {
         return lines;
     }
-    if (kind.isNamespaced && read.error().detail.contains(u"(Forbidden)")) {
+    if (kind.isNamespaced && error->message.contains(u"(Forbidden)")) {
         std::ignore = readList(kubectl, kind, ownSpace, lines);
     }
-    return lines + kube::listLine(kind, {}, false);
+    return lines + kube::listLine(kind, {}, false, *error);
 }
 
 Result<void> logIn(const Kubectl &kubectl, const KubeconfigRequest &request, const Json &config)

@@ -36,8 +36,8 @@ QVector<KubeconfigContext> ownContexts();
 bool namesApiObject(const QString &word);
 
 /// A case with one record, named after the context. A list that is forbidden or fails is marked as
-/// unfinished. Errors: KubectlMissing, NoContext, CredentialNotApproved, LoginFailed, ApiUnreachable,
-/// ObjectNotFound.
+/// unfinished, with the reason. Errors: KubectlMissing, NoContext, CredentialNotApproved, LoginFailed,
+/// ApiUnreachable, ObjectNotFound.
 Result<Case> caseFromKubeconfig(const KubeconfigRequest &request);
 
 } // namespace gordian

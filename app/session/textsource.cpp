@@ -36,7 +36,7 @@ Result<void> TextSource::open()
     // Stdin may be a kernel pseudo-file: these are regular files of size 0, and some never end.
     m_isStream = ::fstat(m_file.handle(), &about) != 0 || !S_ISREG(about.st_mode) || about.st_size == 0;
     return about.st_size > kMaxTextSize
-        ? tl::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxTextSize))
+        ? std::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxTextSize))
         : Result<void>();
 }
 
@@ -59,10 +59,10 @@ Result<QByteArray> TextSource::rest()
     for (; block && !block->isEmpty(); block = next()) {
         text += *block;
         if (text.size() > kMaxFullTextBytes) {
-            return tl::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxFullTextBytes));
+            return std::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxFullTextBytes));
         }
     }
-    return block.map([&](const QByteArray &) { return text; });
+    return block.transform([&](const QByteArray &) { return text; });
 }
 
 Result<QByteArray> TextSource::next()
@@ -71,7 +71,7 @@ Result<QByteArray> TextSource::next()
     qsizetype filled = 0;
     while (filled < kBlock) {
         if (!waitForMore()) {
-            return tl::unexpected(tooLarge(name(), QStringLiteral("seconds"), kMaxSeconds));
+            return std::unexpected(tooLarge(name(), QStringLiteral("seconds"), kMaxSeconds));
         }
         const ssize_t got = ::read(m_file.handle(), block.data() + filled, unsigned(kBlock - filled));
         if (got < 0 && errno == EBADF) { // main() leaves a missing stdin this way
@@ -93,7 +93,7 @@ Result<QByteArray> TextSource::next()
     }
     m_read += filled;
     if (m_read > kMaxTextSize) { // a file may grow while it is read
-        return tl::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxTextSize));
+        return std::unexpected(tooLarge(name(), QStringLiteral("bytes"), kMaxTextSize));
     }
     block.truncate(filled);
     return m_text.take(block);

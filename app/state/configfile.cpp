@@ -196,8 +196,10 @@ TextFormat formatOfFile(const QString &path, const QByteArray &text)
     if (suffix == u"json" || suffix == u"conflist" || (!isYaml && text.trimmed().startsWith('{'))) {
         return TextFormat::Json;
     }
-    return isYaml || text.startsWith("apiVersion:") || text.contains("\napiVersion:") ? TextFormat::Yaml
-                                                                                      : TextFormat::Lines;
+    // One of the two keys may be the mistake.
+    const QByteArray lines = '\n' + text;
+    return isYaml || lines.contains("\napiVersion:") || lines.contains("\nkind: ") ? TextFormat::Yaml
+                                                                                   : TextFormat::Lines;
 }
 
 std::optional<FileSettings> settingsOfText(TextFormat format, const QByteArray &text)

@@ -28,6 +28,13 @@ struct FileSettings {
     bool isComplete = true; ///< false if they would take more than a few megabytes
 };
 
+/// Whether the setting `name` is `parent`, or lies below it.
+inline bool isWithin(const QString &name, const QString &parent)
+{
+    return name.startsWith(parent)
+        && (name.size() == parent.size() || QStringView(u".[ ").contains(name.at(parent.size())));
+}
+
 /// YAML, JSON and TOML are told by `path` or by the text; anything else is lines.
 TextFormat formatOfFile(const QString &path, const QByteArray &text);
 

@@ -32,21 +32,6 @@ QString idOf(const QString &node, const ObjectChange &change)
         QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256).left(4).toHex());
 }
 
-/// The value has the node's name, or one of its addresses.
-bool belongsTo(const NodeSnapshot &node, const QString &value)
-{
-    static const QRegularExpression address(uR"(\d+(?:\.\d+){3}|[\da-f]+:[\da-f]*:[\da-f:]+)"_s);
-    for (const QRegularExpressionMatch &match : address.globalMatch(value)) {
-        const QString listed = u' ' + match.captured() + u'/';
-        for (const ObjectGroup &group : node.groups) {
-            if (group.kind == ObjectKind::Link && group.values.keys().join(u'\n').contains(listed)) {
-                return true;
-            }
-        }
-    }
-    return value.contains(node.name);
-}
-
 class Comparer {
 public:
     Comparer(const ClusterState &state, const Baseline &baseline, const KnowledgeBase &knowledge)
@@ -158,8 +143,8 @@ void Comparer::addFromPeers(const NodeState &node)
             const auto agrees = [&, &place = key](const NodeState *peer) {
                 return peer->snapshot.groups.value(place).value(change.object.name) == change.before;
             };
-            if (!anyGlobMatches(item.perNode, change.object.name) && std::ranges::all_of(peers, agrees)
-                && !belongsTo(peers.first()->snapshot, change.before)) {
+            if (std::ranges::all_of(peers, agrees)
+                && !isOnlyFor(peers.first()->snapshot, item, change.object.name, change.before)) {
                 AssessedChange &added = add(node, key, change, reference);
                 added.reference = ChangeReference::Peers;
                 added.unchangedOn = mapped(peers, [](const NodeState *each) { return each->snapshot.name; });
@@ -330,7 +315,35 @@ ChangeAssessment Comparer::run()
     return m_found;
 }
 
+/// Gives the file of `change`, or else all objects of its item, their earlier state.
+void holdBack(const AssessedChange &change, const ObjectGroups &earlier, ObjectGroups &groups)
+{
+    const QString file = change.file();
+    groups.remove(file.isEmpty() ? change.item : groupKey(change.item, file));
+    if (!file.isEmpty() && groups.contains(change.item)) {
+        QMap<QString, QString> &listed = groups[change.item].values;
+        listed.remove(file);
+        if (const QString before = earlier.value(change.item).values.value(file); !before.isEmpty()) {
+            listed.insert(file, before);
+        }
+    }
+}
+
 } // namespace
+
+bool isOnlyFor(const NodeSnapshot &node, const StateItem &item, const QString &name, const QString &value)
+{
+    static const QRegularExpression address(uR"(\d+(?:\.\d+){3}|[\da-f]+:[\da-f]*:[\da-f:]+)"_s);
+    for (const QRegularExpressionMatch &match : address.globalMatch(value)) {
+        const QString listed = u' ' + match.captured() + u'/';
+        for (const ObjectGroup &group : node.groups) {
+            if (group.kind == ObjectKind::Link && group.values.keys().join(u'\n').contains(listed)) {
+                return true;
+            }
+        }
+    }
+    return value.contains(node.name) || anyGlobMatches(item.perNode, name);
+}
 
 ChangeAssessment differencesFromReferences(const ClusterState &state, const Baseline &baseline,
                                            const KnowledgeBase &knowledge)
@@ -338,17 +351,22 @@ ChangeAssessment differencesFromReferences(const ClusterState &state, const Base
     return Comparer(state, baseline, knowledge).run();
 }
 
+bool isSettling(const QDateTime &change, const QDateTime &check)
+{
+    constexpr int kSettlingSeconds = 5 * 60;
+    return change.isValid() && change.secsTo(check) < kSettlingSeconds;
+}
+
 ClusterSnapshot advancedBaseline(const ClusterSnapshot &baseline, ClusterSnapshot check,
                                  const QVector<AssessedChange> &pending)
 {
     for (NodeSnapshot &node : check.nodes) {
         const NodeSnapshot *earlier = sameNodeIn(baseline, node);
-        QSet<QString> items;
         for (const AssessedChange &change : earlier ? pending : QVector<AssessedChange>()) {
-            items.insert(change.node == node.id ? change.item : QString());
+            if (change.node == node.id) {
+                holdBack(change, earlier->groups, node.groups);
+            }
         }
-        // All files of the item: its reader reads them together.
-        node.groups.removeIf([&](const ObjectGroups::iterator &each) { return items.contains(each->item); });
     }
     return withLastKnownValues(check, baseline);
 }

@@ -17,9 +17,15 @@ namespace gordian {
 ChangeAssessment differencesFromReferences(const ClusterState &state, const Baseline &baseline,
                                            const KnowledgeBase &knowledge);
 
+/// A cluster that looks healthy right after a change may only not have failed yet.
+bool isSettling(const QDateTime &change, const QDateTime &check);
+
 /// What becomes the baseline if `check` is healthy: a file whose change is `pending` keeps its content in
 /// `baseline`, since that is what runs, and what was not collected keeps its last known value.
 ClusterSnapshot advancedBaseline(const ClusterSnapshot &baseline, ClusterSnapshot check,
                                  const QVector<AssessedChange> &pending);
+
+/// Whether a node's value is of no use to its peers: the item says so, or it has the node's name or address.
+bool isOnlyFor(const NodeSnapshot &node, const StateItem &item, const QString &name, const QString &value);
 
 } // namespace gordian

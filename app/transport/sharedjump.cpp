@@ -145,8 +145,8 @@ bool SharedJump::isAlive() const
     return m_isAlive;
 }
 
-tl::expected<int, ConnectFailure> SharedJump::openForward(SshControl &caller, const QByteArray &host,
-                                                          quint16 port, const QDeadlineTimer &limit)
+std::expected<int, ConnectFailure> SharedJump::openForward(SshControl &caller, const QByteArray &host,
+                                                           quint16 port, const QDeadlineTimer &limit)
 {
     const auto request = std::make_shared<Request>();
     std::optional<std::array<int, 2>> ends;
@@ -154,7 +154,7 @@ tl::expected<int, ConnectFailure> SharedJump::openForward(SshControl &caller, co
         const std::scoped_lock lock(m_mutex);
         ends = m_isAlive ? socketPair() : std::nullopt;
         if (!ends) {
-            return tl::unexpected(failureOf(ConnectLayer::LinkLost, {}));
+            return std::unexpected(failureOf(ConnectLayer::LinkLost, {}));
         }
         request->host = host;
         request->port = port;
@@ -167,7 +167,7 @@ tl::expected<int, ConnectFailure> SharedJump::openForward(SshControl &caller, co
         return ends->back();
     }
     closeSocket(ends->back());
-    return tl::unexpected(refusal ? **refusal : failureOf(ConnectLayer::TcpTimedOut, {}));
+    return std::unexpected(refusal ? **refusal : failureOf(ConnectLayer::TcpTimedOut, {}));
 }
 
 void SharedJump::takeRequests(std::list<ForwardedChannel> &forwardedChannels)

@@ -42,8 +42,8 @@ public:
     const StallClock::Total &stalled() const { return m_stalled; }
     /// Returns a caller-owned socket to `host`:`port` as seen from the jump host. Blocks the calling thread;
     /// returns early if `caller` is canceled.
-    tl::expected<int, ConnectFailure> openForward(SshControl &caller, const QByteArray &host, quint16 port,
-                                                  const QDeadlineTimer &limit);
+    std::expected<int, ConnectFailure> openForward(SshControl &caller, const QByteArray &host, quint16 port,
+                                                   const QDeadlineTimer &limit);
 
 private:
     struct Request;

@@ -58,18 +58,18 @@ SshShell::~SshShell()
     }
 }
 
-tl::expected<ShellEnd, ConnectFailure> SshShell::run()
+std::expected<ShellEnd, ConnectFailure> SshShell::run()
 {
     auto problem = start();
     while (!problem && !isOver() && !m_declined) {
         problem = pump();
     }
     if (problem) {
-        return tl::unexpected(*problem);
+        return std::unexpected(*problem);
     }
     m_declined = m_declined || m_launcher.sudoNeverAsked();
     if (!m_launcher.isReady() && !m_declined) {
-        return tl::unexpected(failureOf(m_launcher.failureLayer(), m_launcher.failureDetail()));
+        return std::unexpected(failureOf(m_launcher.failureLayer(), m_launcher.failureDetail()));
     }
     return end();
 }

@@ -9,7 +9,7 @@
 #include "transport/shelllauncher.h"
 #include "transport/sshlink.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 #include <chrono>
 #include <functional>
@@ -36,7 +36,7 @@ public:
     SshShell &operator=(const SshShell &) = delete;
 
     /// The failure has layer and detail only.
-    tl::expected<ShellEnd, ConnectFailure> run();
+    std::expected<ShellEnd, ConnectFailure> run();
     /// The user gave no sudo password, or sudo needs none: restart the shell without it.
     bool wasDeclined() const { return m_declined; }
 

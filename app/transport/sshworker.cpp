@@ -24,9 +24,9 @@ namespace {
 // Reconnect when a server disconnects after MaxAuthTries, as long as each attempt tries something new.
 constexpr int kMaxReconnects = 6;
 
-tl::unexpected<ConnectFailure> failedWith(ConnectLayer layer, const QString &detail = {})
+std::unexpected<ConnectFailure> failedWith(ConnectLayer layer, const QString &detail = {})
 {
-    return tl::unexpected(failureOf(layer, detail));
+    return std::unexpected(failureOf(layer, detail));
 }
 
 quint64 nextNumber()
@@ -124,23 +124,23 @@ SshWorker::Problem SshWorker::connectHop(const HopPlan &plan)
     return failure;
 }
 
-tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan &plan, AuthHistory &memory)
+std::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan &plan, AuthHistory &memory)
 {
     const auto trust = loadHostTrust(plan);
     if (!trust) {
-        return tl::unexpected(trust.error());
+        return std::unexpected(trust.error());
     }
     const LinkDeadline limit(m_control->stalls(), QDeadlineTimer(1000 * qint64(plan.connectSeconds)));
     const auto socket = openSocket(plan, lastLink(), limit.current());
     if (!socket) {
-        return tl::unexpected(socket.error());
+        return std::unexpected(socket.error());
     }
     emit stateChanged(ConnectState::KeyExchange, plan.endpoint);
     qCInfo(transportLog, "connected; exchanging keys, timeout in %lld ms", limit.current().remainingTime());
     auto link = std::make_unique<SshLink>(*m_control, lastLink());
     if (const auto problem =
             exchangeKeys(*link, plan, trust->hostKeyAlgorithms(plan), *socket, limit.current())) {
-        return tl::unexpected(plan.commandLine.isEmpty() ? *problem : m_way.proxy.explained(*problem));
+        return std::unexpected(plan.commandLine.isEmpty() ? *problem : m_way.proxy.explained(*problem));
     }
     emit stateChanged(ConnectState::HostKey, plan.endpoint);
     auto checked = checkHostKey(link, plan, *trust);
@@ -161,7 +161,7 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
     return loggedIn;
 }
 
-tl::expected<HostTrust, ConnectFailure> SshWorker::loadHostTrust(const HopPlan &plan)
+std::expected<HostTrust, ConnectFailure> SshWorker::loadHostTrust(const HopPlan &plan)
 {
     const auto known = KnownHosts::read(plan.knownHostsFiles);
     if (!known) {
@@ -173,7 +173,7 @@ tl::expected<HostTrust, ConnectFailure> SshWorker::loadHostTrust(const HopPlan &
         const LinkDeadline limit(m_control->stalls(), QDeadlineTimer(1000 * qint64(plan.connectSeconds)));
         const auto socket = openSocket(plan, lastLink(), limit.current());
         if (!socket) {
-            return tl::unexpected(socket.error());
+            return std::unexpected(socket.error());
         }
         trust.takeCertificate(
             plan, *m_control,
@@ -184,8 +184,8 @@ tl::expected<HostTrust, ConnectFailure> SshWorker::loadHostTrust(const HopPlan &
     return trust;
 }
 
-tl::expected<int, ConnectFailure> SshWorker::openSocket(const HopPlan &plan, SshLink *upstream,
-                                                        const QDeadlineTimer &limit)
+std::expected<int, ConnectFailure> SshWorker::openSocket(const HopPlan &plan, SshLink *upstream,
+                                                         const QDeadlineTimer &limit)
 {
     if (!plan.commandLine.isEmpty()) {
         emit stateChanged(ConnectState::Connecting, plan.endpoint);
@@ -210,7 +210,7 @@ tl::expected<int, ConnectFailure> SshWorker::openSocket(const HopPlan &plan, Ssh
                       timedOut ? QString() : upstream->errorText());
 }
 
-tl::expected<SshWorker::Attempt, ConnectFailure>
+std::expected<SshWorker::Attempt, ConnectFailure>
 SshWorker::checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan, const HostTrust &trust)
 {
     const HostKey offered = offeredHostKey(*link);
@@ -219,7 +219,7 @@ SshWorker::checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan, con
     }
     const HostKeyVerdict verdict = trust.eval(plan, offered);
     if (const auto refusalReason = validateHostKey(*link, plan, trust, offered)) {
-        return tl::unexpected(*refusalReason);
+        return std::unexpected(*refusalReason);
     }
     m_info.serverBanner = QString::fromUtf8(ssh_get_serverbanner(link->session()));
     m_info.cipher = QString::fromUtf8(ssh_get_cipher_out(link->session()));
@@ -228,7 +228,7 @@ SshWorker::checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan, con
         return Attempt::Done;
     }
     if (const QString rule = ruleForbiddingNewKeys(plan); !rule.isEmpty()) {
-        return tl::unexpected(unknownHostKey(plan, offered, rule));
+        return std::unexpected(unknownHostKey(plan, offered, rule));
     }
     // Comparing fingerprints takes a user longer than the server's login timeout (LoginGraceTime), and
     // pending connections count against MaxStartups: disconnect, prompt, reconnect.
@@ -236,7 +236,7 @@ SshWorker::checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan, con
     return askHostKey(plan, offered, lastLink());
 }
 
-tl::expected<SshWorker::Attempt, ConnectFailure>
+std::expected<SshWorker::Attempt, ConnectFailure>
 SshWorker::askHostKey(const HopPlan &plan, const HostKey &offered, SshLink *upstream)
 {
     qCInfo(transportLog, "disconnected; waiting for the user to verify the host key");
@@ -261,11 +261,11 @@ SshWorker::askHostKey(const HopPlan &plan, const HostKey &offered, SshLink *upst
         m_accepted = offered;
         return Attempt::Again;
     }
-    return tl::unexpected(unknownHostKey(plan, offered, remembered ? QString() : remembered.error().detail));
+    return std::unexpected(unknownHostKey(plan, offered, remembered ? QString() : remembered.error().detail));
 }
 
-tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::logIn(SshLink &link, const HopPlan &plan,
-                                                                  AuthHistory &memory)
+std::expected<SshWorker::Attempt, ConnectFailure> SshWorker::logIn(SshLink &link, const HopPlan &plan,
+                                                                   AuthHistory &memory)
 {
     using Kind = UserAuth::Outcome::Kind;
     UserAuth logIn(link, plan, memory,
@@ -299,7 +299,7 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::logIn(SshLink &link,
     if (memory.agentKeysTried > 0) {
         failure.tried.prepend(QStringLiteral("agent: %1 keys").arg(memory.agentKeysTried));
     }
-    return tl::unexpected(failure);
+    return std::unexpected(failure);
 }
 
 std::optional<QVector<Secret>> SshWorker::ask(SshLink &link, const HopPlan &plan, SecretRequest request)
@@ -338,10 +338,10 @@ SshWorker::Problem SshWorker::serve()
         }
         lastLink()->process();
         if (!lastLink()->isConnected() || !linkKeepAlive.beat()) {
-            return failedWith(ConnectLayer::LinkLost, lastLink()->errorText()).value();
+            return failedWith(ConnectLayer::LinkLost, lastLink()->errorText()).error();
         }
         if (lastLink()->wait(linkKeepAlive.next()) == SshLink::Wake::Cancelled) {
-            return failedWith(ConnectLayer::Cancelled).value();
+            return failedWith(ConnectLayer::Cancelled).error();
         }
     }
 }
@@ -422,7 +422,7 @@ SshWorker::Problem SshWorker::connectJump(const JumpLoginQueue::Way &way)
     return problem;
 }
 
-std::optional<tl::expected<SshWorker::Attempt, ConnectFailure>>
+std::optional<std::expected<SshWorker::Attempt, ConnectFailure>>
 SshWorker::awaitTurn(std::unique_ptr<SshLink> &link)
 {
     if (m_jump.way.isEmpty() || m_jump.turn) {
@@ -439,7 +439,7 @@ SshWorker::awaitTurn(std::unique_ptr<SshLink> &link)
         end = place.turn->await(*m_control, QDeadlineTimer(QDeadlineTimer::Forever), lastLink());
     }
     if (!end || end->failure) {
-        return tl::unexpected(end ? *end->failure : failureOf(ConnectLayer::Cancelled, {}));
+        return std::unexpected(end ? *end->failure : failureOf(ConnectLayer::Cancelled, {}));
     }
     m_jump.shared = end->shared;
     if (end->shared || !link) {

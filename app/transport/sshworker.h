@@ -50,19 +50,19 @@ private:
     Problem connectAll();
     Problem connectJump(const JumpLoginQueue::Way &way);
     /// nullopt: this worker's turn to log in. Done: reuse another worker's connection.
-    std::optional<tl::expected<Attempt, ConnectFailure>> awaitTurn(std::unique_ptr<SshLink> &link);
+    std::optional<std::expected<Attempt, ConnectFailure>> awaitTurn(std::unique_ptr<SshLink> &link);
     Problem connectHop(const HopPlan &plan);
-    tl::expected<Attempt, ConnectFailure> tryHop(const HopPlan &plan, AuthHistory &memory);
-    tl::expected<int, ConnectFailure> openSocket(const HopPlan &plan, SshLink *upstream,
-                                                 const QDeadlineTimer &limit);
+    std::expected<Attempt, ConnectFailure> tryHop(const HopPlan &plan, AuthHistory &memory);
+    std::expected<int, ConnectFailure> openSocket(const HopPlan &plan, SshLink *upstream,
+                                                  const QDeadlineTimer &limit);
     /// Again: the key was accepted; reconnect to the hop.
-    tl::expected<Attempt, ConnectFailure> checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan,
-                                                       const HostTrust &trust);
+    std::expected<Attempt, ConnectFailure> checkHostKey(std::unique_ptr<SshLink> &link, const HopPlan &plan,
+                                                        const HostTrust &trust);
     /// Reads known_hosts, and requests the hop's certificate if a CA is known for it.
-    tl::expected<HostTrust, ConnectFailure> loadHostTrust(const HopPlan &plan);
-    tl::expected<Attempt, ConnectFailure> askHostKey(const HopPlan &plan, const HostKey &offered,
-                                                     SshLink *upstream);
-    tl::expected<Attempt, ConnectFailure> logIn(SshLink &link, const HopPlan &plan, AuthHistory &memory);
+    std::expected<HostTrust, ConnectFailure> loadHostTrust(const HopPlan &plan);
+    std::expected<Attempt, ConnectFailure> askHostKey(const HopPlan &plan, const HostKey &offered,
+                                                      SshLink *upstream);
+    std::expected<Attempt, ConnectFailure> logIn(SshLink &link, const HopPlan &plan, AuthHistory &memory);
     std::optional<QVector<Secret>> ask(SshLink &link, const HopPlan &plan, SecretRequest request);
     Problem serve();
     Problem runShell(ShellPrivileges privileges);

@@ -16,7 +16,7 @@ namespace gordian {
 
 namespace {
 
-using Failed = tl::unexpected<ConnectFailure>;
+using Failed = std::unexpected<ConnectFailure>;
 
 Failed failed(ConnectLayer layer, const QString &detail)
 {
@@ -96,8 +96,8 @@ QByteArray numberOf(const Address &address)
     return text.data();
 }
 
-tl::expected<int, ConnectFailure> connectTo(SshControl &control, const Address &address,
-                                            const QDeadlineTimer &deadline)
+std::expected<int, ConnectFailure> connectTo(SshControl &control, const Address &address,
+                                             const QDeadlineTimer &deadline)
 {
     qCInfo(transportLog, "connecting to %s, timeout %lld ms", numberOf(address).constData(),
            deadline.remainingTime());
@@ -125,9 +125,9 @@ tl::expected<int, ConnectFailure> connectTo(SshControl &control, const Address &
 
 } // namespace
 
-tl::expected<int, ConnectFailure> connectTcp(SshControl &control, const QString &host, quint16 port,
-                                             const QDeadlineTimer &deadline,
-                                             const std::function<void()> &connecting)
+std::expected<int, ConnectFailure> connectTcp(SshControl &control, const QString &host, quint16 port,
+                                              const QDeadlineTimer &deadline,
+                                              const std::function<void()> &connecting)
 {
     qCInfo(transportLog, "resolving %s", qUtf8Printable(host));
     const auto answer = std::make_shared<Answer>();

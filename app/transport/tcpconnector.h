@@ -9,7 +9,7 @@
 #include "core/connection.h"
 #include "transport/sshcontrol.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 #include <QDeadlineTimer>
 
@@ -19,8 +19,8 @@ namespace gordian {
 
 /// A connected, non-blocking socket without Nagle's delay. The failure has its layer and detail only.
 /// `connecting` is called once the name is resolved.
-tl::expected<int, ConnectFailure> connectTcp(SshControl &control, const QString &host, quint16 port,
-                                             const QDeadlineTimer &deadline,
-                                             const std::function<void()> &connecting);
+std::expected<int, ConnectFailure> connectTcp(SshControl &control, const QString &host, quint16 port,
+                                              const QDeadlineTimer &deadline,
+                                              const std::function<void()> &connecting);
 
 } // namespace gordian

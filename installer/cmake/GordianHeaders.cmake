@@ -23,7 +23,7 @@ function(gordian_use_headers target kind)
     if(TARGET gordian_lists)
         target_link_libraries(${target} PRIVATE gordian_lists)
     endif()
-    if(GORDIAN_OPTIMIZED)
+    if(GORDIAN_OPTIMIZED OR NOT GORDIAN_UNITY) # the presets dev, quick and tidy
         set_target_properties(${target} PROPERTIES AUTOMOC_EXECUTABLE ${CMAKE_BINARY_DIR}/moc)
     endif()
 endfunction()
@@ -38,8 +38,8 @@ endfunction()
 set(GORDIAN_OPTIMIZED_FLAGS -O1 -fno-semantic-interposition)
 
 if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    set(common algorithm array functional memory optional vector QAbstractItemModel QCoreApplication QDateTime QDebug QDir
-               QLoggingCategory QProcess QRegularExpression QThread QTimer QUrl QVariant)
+    set(common algorithm array expected functional memory optional ranges vector QAbstractItemModel QCoreApplication QDateTime
+               QDebug QDir QLoggingCategory QProcess QRegularExpression QThread QTimer QUrl QVariant)
     if(GORDIAN_OPTIMIZED)
         add_library(gordian_lists STATIC ${CMAKE_CURRENT_LIST_DIR}/commonlists.cpp)
         set_target_properties(gordian_lists PROPERTIES AUTOMOC OFF AUTORCC OFF)

@@ -80,3 +80,12 @@ function(gordian_add_test kind name)
     set_tests_properties(${name} PROPERTIES LABELS ${kind} TIMEOUT ${GORDIAN_TEST_TIMEOUT} COST ${ARG_COST}
                          ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${milliseconds}")
 endfunction()
+
+# gordian_includes_dtl(SOURCE...): dtl 1.20 has an ill-formed member, Diff::enableTrivial(), which Gordian never instantiates.
+function(gordian_includes_dtl)
+    if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+        # A per-file definition makes the file compile separately.
+        set_source_files_properties(${ARGN} PROPERTIES COMPILE_DEFINITIONS GORDIAN_INCLUDES_DTL
+                                    COMPILE_OPTIONS "-fdelayed-template-parsing;-Wno-delayed-template-parsing-in-cxx20")
+    endif()
+endfunction()

@@ -9,9 +9,8 @@ set(GORDIAN_OPTIMIZED "" CACHE STRING "Performance-critical modules to optimize 
 option(GORDIAN_LIBFUZZER "Build the fuzz targets for clang's libFuzzer instead of a bounded run" OFF)
 set(GORDIAN_PREFIX_CACHE "$ENV{HOME}/.cache/gordian" CACHE PATH "Cache directory for packages built from source")
 
-# Warnings are errors with the reference compilers; a newer compiler's new warning must not break a user's build.
-if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^(12|16)[.]")
-   OR (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15))
+# Warnings are errors with the reference compiler; a newer compiler's new warning must not break a user's build.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^16[.]")
     set(reference_compiler ON)
 else()
     set(reference_compiler OFF)
@@ -35,8 +34,13 @@ if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
     find_program(GORDIAN_CCACHE ccache)
     if(GORDIAN_CCACHE)
         # Settings that ccache(1) needs for precompiled headers; also skips its extra preprocessor run.
-        set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
-                                        CCACHE_INODECACHE=1 ${GORDIAN_CCACHE})
+        set(settings CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 CCACHE_INODECACHE=1)
+        if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+            # ccache goes by the compiler's name. For "c++" it compares the times of precompiled headers, as
+            # Clang does, so another clone would share nothing.
+            list(APPEND settings CCACHE_COMPILERTYPE=gcc)
+        endif()
+        set(CMAKE_CXX_COMPILER_LAUNCHER env ${settings} ${GORDIAN_CCACHE})
     endif()
 endif()
 
@@ -56,7 +60,7 @@ if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # GCC treats the sources in a unity build as headers.
     add_compile_options(-Wno-subobject-linkage)
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # dtl 1.20 has an ill-formed member, Diff::enableTrivial(), which Gordian never instantiates.
     add_compile_options(-Wno-template-body)
 endif()

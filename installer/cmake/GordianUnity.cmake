@@ -1,7 +1,6 @@
 # Unity builds: compiles a target's sources as a few units (resources/docs/development/adr/0014-sources-together.md).
 #
-# CMake's UNITY_BUILD is similar, with two drawbacks. Its units include sources by absolute path (until CMake 4.0), so ccache
-# misses in other clones. And it compiles moc output as a separate unit.
+# CMake's UNITY_BUILD is similar, but compiles moc output as a separate unit.
 
 set(GORDIAN_UNITY_BATCH_SIZE 24 CACHE STRING "Maximum number of sources per unit")
 

@@ -18,6 +18,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS usr/lib/gordian)
 # Loaded at run time, so not detected as library dependencies: SQLite driver, platform plugins, fonts.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "libqt6sql6-sqlite, qt6-qpa-plugins, fonts-dejavu-core, fonts-inter, fonts-jetbrains-mono")
 # ssh-keygen reads lists of revoked keys and checks hosts' certificates; without it such hosts are refused.
@@ -26,4 +27,8 @@ set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 include(CPack)
 set(documents ${CMAKE_INSTALL_DATADIR}/doc/gordian)
 install(FILES ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION ${documents} RENAME copyright)
+if(EXISTS ${CMAKE_BINARY_DIR}/runtime)
+    # The GPL with GCC's runtime exception, in any version.
+    install(FILES /usr/share/doc/libstdc++6/copyright DESTINATION ${documents} RENAME gcc-runtime.txt OPTIONAL)
+endif()
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/docs/ DESTINATION ${documents})

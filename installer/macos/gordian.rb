@@ -15,7 +15,6 @@ class Gordian < Formula
   depends_on "nlohmann-json" => :build
   depends_on "pkgconf" => :build
   depends_on "qttools" => :build
-  depends_on "tl-expected" => :build
   depends_on "libarchive"
   depends_on "libssh"
   depends_on "openssl@3"

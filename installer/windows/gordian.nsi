@@ -24,9 +24,6 @@ InstallDir "$LOCALAPPDATA\Programs\Gordian"
 
 Section
     SetOutPath "$INSTDIR"
-    ; Left by versions before 0.7.0.
-    Delete "$INSTDIR\licences\*.txt"
-    RMDir "$INSTDIR\licences"
     File /r "${TREE}/*"
     WriteUninstaller "$INSTDIR\uninstall.exe"
     CreateShortcut "$SMPROGRAMS\Gordian.lnk" "$INSTDIR\gordian.exe"

@@ -34,29 +34,12 @@ actions:
 
   # All at once, unlike a rollout: for pods that do not work anyway.
   recreate-pods:
-    text: Delete the pods with the label {with.selector}, so that their controller creates new ones.
+    text: Delete every pod in {with.namespace} that has the label {with.selector}, so that its controller creates a new one.
     onControlPlane: true
     run: '{use:kubectl} -n {with.namespace} delete pod -l {with.selector} --wait=false'
     undo: '{use:kubectl} -n {with.namespace} delete pod -l {with.selector} --wait=false'
 
 fixes:
-  set-api-field:
-    objects: {apiField: 'spec.*', in: '*/*', expected: '*'}
-    title: Set {object.name} of {object.in} to {object.expected}
-    effect: A change to a pod template replaces the pods, one after another.
-    risk: moderate
-    actions:
-      - text: Set {object.name} to {object.expected}.
-        api: '{object.namespace}/{object.kind}/{object.owner}'
-        changes: [{set: ['{object.name}'], to: '{object.expected}'}]
-    verify:
-      command: |
-        ask() { {use:kubectl} -n {object.namespace} "$@"; }
-        [ "$(ask get {object.kind} {object.owner} -o go-template --template='{{ .'{object.name}' }}')" = {object.expected} ] || exit
-        case {object.kind} in deployment | daemonset | statefulset) ask rollout status {object.kind} {object.owner} --timeout=3s ;; esac
-      says: the field keeps its value, and any rollout has finished
-      stable: 10
-
   mount-apiserver-file:
     objects: {mount: '/*', in: kube-apiserver, expected: present}
     title: Mount {object.name} in the API server pod

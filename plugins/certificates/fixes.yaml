@@ -39,10 +39,15 @@ fixes:
     interrupts: [etcd, apiserver]
     snapshotsEtcd: true
     actions:
-      - run: !file re-sign-etcd-certificates.sh
-        text: Re-sign this node's expired etcd certificates with a 10-year validity, keeping their keys and SANs.
-        check: '[ -s {path.etcd-ca-key} ] && [ -s {path.etcd-server-cert} ] && command -v openssl >/dev/null'
-        touches: ['{path.etcd-server-cert}', '{path.etcd-client-cert}', '{path.apiserver-etcd-client-cert}']
+      - if: certificate.validity[{path.etcd-server-cert}] is expired
+        use: re-sign-etcd-certificate
+        with: {file: '{path.etcd-server-cert}'}
+      - if: certificate.validity[{path.etcd-client-cert}] is expired
+        use: re-sign-etcd-certificate
+        with: {file: '{path.etcd-client-cert}'}
+      - if: certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+        use: re-sign-etcd-certificate
+        with: {file: '{path.apiserver-etcd-client-cert}'}
       - restart-etcd
       - restart-kube-apiserver
     verify: control-plane-answers

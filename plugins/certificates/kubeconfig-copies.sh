@@ -29,9 +29,12 @@ is_copy() {
     [ "$(ca_of "$1")" = "$(ca_of {path.admin-kubeconfig})" ]
 }
 
-# Takes the certificates and the key from admin.conf, and keeps the rest, such as the server and the namespace.
+# refresh_copies [ACCOUNT...], by default both. Takes the certificates and the key from admin.conf, and keeps the rest,
+# such as the server and the namespace.
 refresh_copies() {
-  for each in $(accounts); do
+  [ $# -gt 0 ] || set -- $(accounts)
+  for each; do
+    accounts | grep -qxF -e "$each" || return
     choose "$each"
     as_owner head -c 1048576 "$config" >"$KEEP/copy" 2>/dev/null || continue
     is_copy "$KEEP/copy" || {

@@ -26,21 +26,36 @@ actions:
         kubectl --cache-dir=/dev/null --kubeconfig {with.file} config set-cluster "$cluster" --certificate-authority {path.ca-cert} --embed-certs=true
     touches: ['{with.file}']
 
+  # `name` is what kubeadm calls the certificate, and `pair` its path without the suffix. With a kubeconfig, kubeadm would
+  # wait for the API server.
+  renew-certificate:
+    text: Renew {with.pair}.crt, keeping its SANs.
+    check: '[ -s {path.ca-key} ] && command -v kubeadm >/dev/null'
+    run: kubeadm certs renew {with.name} --cert-dir {path.pki} --kubeconfig "$KEEP/none"
+    touches: ['{with.pair}.crt', '{with.pair}.key']
+    seconds: 120
+
   # `name` is what kubeadm calls the file.
   renew-kubeconfig:
-    text: Renew the client certificate in {with.name}, which is signed by a different CA.
+    text: Renew the client certificate in {with.name}.
     check: '[ -s {path.ca-key} ]'
     run: |
       {use:kubeadm-renew}
-      renew {with.name}
+      renew {with.name} --cert-dir {path.pki} --kubeconfig "$KEEP/none"
     touches: ['{with.file}']
     seconds: 120
 
-  # `names` are added to the SANs, separated by commas.
+  re-sign-etcd-certificate:
+    text: If {with.file} has expired, re-sign it with a 10-year validity, keeping its key, SANs and usages.
+    check: '[ -s {path.etcd-ca-key} ] && [ -s {path.etcd-server-cert} ] && command -v openssl >/dev/null'
+    run: !file re-sign-etcd-certificates.sh
+    touches: ['{with.file}']
+
+  # `names` are added to the SANs.
   reissue-apiserver-certificate:
     text: >-
       Generate the certificate with kubeadm in a separate directory. Include all existing SANs, the node's names,
-      and the kubeconfig server addresses. Then install the certificate.
+      and {with.names}. Then install the certificate.
     check: '[ -s {path.ca-key} ] && command -v kubeadm openssl >/dev/null && grep -q -e ''--service-cluster-ip-range=[^,]*$'' {path.manifests}/kube-apiserver.yaml'
     run: !file reissue-apiserver-certificate.sh
     touches: ['{path.apiserver-cert}', '{path.apiserver-key}']

@@ -35,6 +35,18 @@ signatures:
   coredns.log.upstream:
     component: coredns
     health: degraded
-    title: An upstream DNS server is not responding
+    title: A lookup through an upstream DNS server failed
     in: [coredns.log]
     pattern: 'plugin/errors: \d+ \S+ \S+: (?:read|dial|write) (?:udp|tcp) \S+->\S+:53: '
+
+  # A working resolver also times out, on a name whose own servers are down. No name causes these errors, and CoreDNS asks
+  # for the root and for a random name by itself.
+  coredns.log.upstream-down:
+    component: coredns
+    health: degraded
+    title: An upstream DNS server is unreachable
+    in: [coredns.log]
+    pattern:
+      - 'plugin/errors: \d+ \S+ \S+: (?:read|dial|write) (?:udp|tcp) \S+:53: (?:\w+: )?(?:connection refused|no route to host|network is unreachable|operation not permitted)'
+      - 'plugin/errors: \d+ (?:\. NS|\d+\.\d+\. HINFO): (?:read|dial|write) (?:udp|tcp) \S+:53: '
+      - 'plugin/errors: \d+ \S+ \S+: dial tcp \S+:53: '

@@ -3,7 +3,7 @@
 distributions:
   k0s:
     name: k0s
-    marks: [/var/lib/k0s/pki/admin.conf /var/lib/k0s/kubelet]
+    marks: [/var/lib/k0s/pki/admin.conf /var/lib/k0s/kubelet, /var/lib/k0s/pki/admin.conf /var/lib/k0s/kubelet.conf]
     words: [/var/lib/k0s/etcd, k0scontroller, k0s controller, k0s server, ' component=etcd', ' component=kube-apiserver']
     without: [kubeadm, crictl]
     exemptions:
@@ -60,6 +60,7 @@ distributions:
       path.cni-programs: /opt/cni/bin
       port.api: '6443'
       unit.kubelet: k0scontroller
+      unit.command: k0s/controller
       runs.runtime: k0scontroller.service
       runs.etcd: k0scontroller.service
       runs.kube-apiserver: k0scontroller.service
@@ -86,7 +87,7 @@ distributions:
   k0s-worker:
     name: k0s
     like: k0s
-    marks: [/var/lib/k0s/kubelet]
+    marks: [/var/lib/k0s/kubelet, /var/lib/k0s/kubelet.conf]
     words: [/var/lib/k0s, /run/k0s/, k0sworker, k0s worker, ' k0s[']
     without: [kubeadm, crictl]
-    places: {unit.kubelet: k0sworker, runs.runtime: k0sworker.service}
+    places: {unit.kubelet: k0sworker, unit.command: k0s/worker, runs.runtime: k0sworker.service}

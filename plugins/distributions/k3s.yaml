@@ -87,6 +87,7 @@ distributions:
       path.runtime-log: /var/lib/rancher/k3s/agent/containerd/containerd.log
       port.api: '6443'
       unit.kubelet: k3s
+      unit.command: k3s/server
       runs.runtime: k3s.service
       runs.kube-proxy: k3s.service
       runs.etcd: k3s.service
@@ -101,4 +102,4 @@ distributions:
     marks: [/var/lib/rancher/k3s/agent, /etc/systemd/system/k3s-agent.service]
     words: [/var/lib/rancher/k3s, k3s-agent.service, k3s-node.service, Starting k3s agent, ' k3s[']
     without: [kubeadm]
-    places: {unit.kubelet: k3s-agent, runs.runtime: k3s-agent.service, runs.kube-proxy: k3s-agent.service}
+    places: {unit.kubelet: k3s-agent, unit.command: k3s/agent, runs.runtime: k3s-agent.service, runs.kube-proxy: k3s-agent.service}

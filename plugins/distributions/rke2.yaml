@@ -92,6 +92,7 @@ distributions:
       path.runtime-log: /var/lib/rancher/rke2/agent/containerd/containerd.log
       port.api: '6443'
       unit.kubelet: rke2-server
+      unit.command: rke2/server
       path.kubelet-log: /var/lib/rancher/rke2/agent/logs/kubelet.log
       # Not path.manifests: the service rewrites these at each start, so never suggest editing them.
       path.written-manifests: /var/lib/rancher/rke2/agent/pod-manifests
@@ -110,4 +111,4 @@ distributions:
     marks: [/var/lib/rancher/rke2/agent, /etc/systemd/system/rke2-agent.service, /etc/systemd/system/multi-user.target.wants/rke2-agent.service]
     words: [/var/lib/rancher/rke2, rke2-agent, Starting rke2 agent, ' rke2[']
     without: [kubeadm]
-    places: {unit.kubelet: rke2-agent, runs.runtime: rke2-agent.service}
+    places: {unit.kubelet: rke2-agent, unit.command: rke2/agent, runs.runtime: rke2-agent.service}

@@ -5,6 +5,9 @@ commands:
   etcd-metrics:
     run: !file etcd-metrics.sh
 
+  etcd-records:
+    run: !file etcd-records.sh
+
   etcd-voters:
     run: !file etcd-voters.sh
 

@@ -91,9 +91,9 @@ problems:
     why: *unusual
     steps: *steps
 
-  change-of-time:
+  change-by-fix:
     kind: change
-    title: '{object} ({node}) was modified just before {component} failed'
-    why: 'The component reads it, and failed soon afterward. What it was before is not known.'
+    title: 'An error names {object} ({node}), which Gordian changed with the fix {fix}'
+    why: 'It affects {component}, which fails or is needed by what fails. Gordian made the change to repair another fault, which returns if the change is undone.'
     steps:
-      - text: Compare it with a backup, an earlier revision or another node, and roll back the change.
+      - text: 'Correct what the error says about {object}, and keep the change if you can. Roll back the fix run {run} only after you have repaired its fault in another way.'

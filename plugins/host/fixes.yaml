@@ -2,25 +2,28 @@ fixes:
   restore-selinux-labels:
     causes: [selinux-denies-cni-install, selinux-denies-control-plane]
     if: host.selinux is enforcing
-    title: Restore the default SELinux labels on Kubernetes directories
-    effect: Only SELinux labels change; running processes are not interrupted.
+    title: Restore the default SELinux labels of the denied paths
+    effect: Only the SELinux types of the listed paths change, and nothing is restarted. Labels that were set for containers are kept.
     risk: moderate
     actions:
-      - run: |
-          directories=$(ls -d {path.kubernetes} /etc/cni /opt/cni /var/lib/cni {path.etcd-data} {path.kubelet-pki} 2>/dev/null)
-          find $directories -exec stat -c '%C %n' {} + >"$KEEP/labels" && restorecon -RF $directories
-        text: Back up the current labels and run restorecon.
-        check: |
-          command -v restorecon >/dev/null || exit 1
-          directories=$(ls -d {path.kubernetes} /etc/cni /opt/cni /var/lib/cni {path.etcd-data} {path.kubelet-pki} 2>/dev/null)
-          restorecon -RFnv $directories | grep -q .
+      - text: Back up the current labels, and run restorecon on these paths.
+        targets: |
+          command -v restorecon >/dev/null || { echo 'restorecon is not installed'; exit 1; }
+          {use:denied-paths}
+          denied_paths | grep . || { echo 'restorecon would change none of the denied paths: follow the manual steps'; exit 1; }
+        run: stat -c '%C %n' $TARGETS >"$KEEP/labels" && restorecon $TARGETS
         undo: while read -r label path; do [ ! -e "$path" ] || chcon -h "$label" "$path" || exit; done <"$KEEP/labels"
-        seconds: 300
     verify:
       command: |
-        directories=$(ls -d {path.kubernetes} /etc/cni /opt/cni /var/lib/cni {path.etcd-data} {path.kubelet-pki} 2>/dev/null)
-        [ -z "$(restorecon -RFnv $directories)" ] || exit 1
+        {use:denied-paths}
+        [ -z "$(denied_paths)" ] || exit 1
         {use:kubelet-is-up}
-      says: the labels match the SELinux policy, and the kubelet responds
-      stable: 20
-      within: 120
+        {use:control-plane-runs}
+        {use:cluster-data-is-served}
+      says: the labels match the SELinux policy, the kubelet responds, and etcd and the API server work if this node has them
+      stable: 30
+      within: 420
+
+commands:
+  denied-paths:
+    run: !file denied-paths.sh

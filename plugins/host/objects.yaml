@@ -1,4 +1,4 @@
-# Changes to the kernel and to services, and the fixes for any cause that points to such an object.
+# Changes to the kernel and to services.
 actions:
   set-sysctl:
     actions:
@@ -38,45 +38,3 @@ actions:
     actions:
       - {text: 'Enable {with.name} at boot.', unit: '{with.name}', do: enable}
       - {text: 'Start {with.name}.', unit: '{with.name}', do: start}
-
-fixes:
-  set-sysctl:
-    objects: {sysctl: '*', expected: '*'}
-    title: Set {object.name} to {object.expected}, now and at boot
-    effect: Running workloads and services are not interrupted.
-    risk: low
-    paths: [/etc/sysctl.d/zz-gordian-*.conf]
-    actions:
-      - {use: set-sysctl, with: {name: '{object.name}', value: '{object.expected}'}}
-    verify:
-      command: '[ "$(sysctl -n {object.name})" = {object.expected} ]'
-      says: '{object.name} stays at {object.expected}'
-      stable: 5
-      within: 30
-
-  load-module:
-    objects: {module: '*', expected: present}
-    title: Load the module {object.name}, now and at boot
-    effect: Running workloads and services are not interrupted.
-    risk: low
-    paths: [/etc/modules-load.d/gordian-*.conf]
-    actions:
-      - {use: load-module, with: {name: '{object.name}'}}
-    verify:
-      command: '[ -d /sys/module/{object.name} ]'
-      says: '{object.name} is loaded'
-      stable: 1
-      within: 10
-
-  start-unit:
-    objects: {unit: '*', expected: running}
-    title: Enable and start {object.name}
-    effect: Running workloads and services are not interrupted.
-    risk: low
-    actions:
-      - {use: start-unit, with: {name: '{object.name}'}}
-    verify:
-      command: systemctl is-active {object.name}
-      says: '{object.name} keeps running'
-      stable: 10
-      within: 60

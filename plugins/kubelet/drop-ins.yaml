@@ -12,7 +12,8 @@ facts:
 fixes:
   disable-kubelet-watchdog:
     causes: [derived.kubelet.unit-watchdog]
-    if: kubelet.watchdog-drop-in exists
+    # A later kubelet sends the heartbeat, so the watchdog kills it only when it hangs.
+    if: kubelet.watchdog-drop-in exists and kubelet.version older than 1.32
     title: Disable the watchdog in the kubelet unit
     effect: The kubelet restarts; containers keep running.
     risk: moderate

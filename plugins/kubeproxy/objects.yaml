@@ -1,7 +1,7 @@
 # kube-proxy writes all of its rules when it starts.
 actions:
   restart-kube-proxy:
-    text: Stop kube-proxy; the kubelet restarts it.
+    text: Stop the kube-proxy process of the node; the kubelet restarts it.
     run: for p in $(pgrep -f '^([^ ]*/)?kube-proxy '); do ! grep -qs -e kubepods -e /system.slice/kube-proxy "/proc/$p/cgroup" || kill -TERM "$p"; done
     undo: for p in $(pgrep -f '^([^ ]*/)?kube-proxy '); do ! grep -qs -e kubepods -e /system.slice/kube-proxy "/proc/$p/cgroup" || kill -TERM "$p"; done
 
@@ -19,25 +19,6 @@ fixes:
           { iptables -w -t nat -S PREROUTING | grep -q KUBE-SERVICES && iptables -w -t nat -S KUBE-SERVICES | grep -q 'cluster IP'; }
       says: the Service rules are back
       stable: 10
-
-  set-kube-proxy-setting:
-    objects: {setting: '*', in: /api/v1/namespaces/kube-system/configmaps/kube-proxy, actual: '*:*'}
-    title: Change {object.name} in the kube-proxy ConfigMap
-    effect: The kube-proxy pods are recreated. Their rules stay in place meanwhile.
-    risk: moderate
-    interrupts: [kube-proxy]
-    ask: {id: value, question: 'Which value should {object.name} have?', value: '{object.expected}', pattern: '^\S+$'}
-    actions:
-      - text: Set {object.name} to {option.value}.
-        api: kube-system/configmap/kube-proxy
-        check: |
-          {use:kubectl} -n kube-system get configmap kube-proxy -o 'jsonpath={$.data.config\.conf}' | grep -q '^'{object.name}': [^[{]' ||
-            { echo 'the setting is not a single value at the top level'; exit 1; }
-        field: [data, config.conf]
-        format: lines
-        changes: [{replace: '^{object.name}: [^\[{].*', with: '{object.name}: {option.value}'}]
-      - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-proxy}}
-    verify: kube-proxy-is-ready
 
 verifications:
   kube-proxy-is-ready:

@@ -4,6 +4,7 @@
 #include "network/firewallparser.h"
 
 #include "core/completeness.h"
+#include "netfilter/passage.h"
 #include "netfilter/traversal.h"
 #include "sdk/lines.h"
 
@@ -147,9 +148,7 @@ Applies appliesBetweenPods(const Rule &rule)
 /// Docker's cover its bridge, and the rest are the firewall's.
 bool callsNetworkPlugin(const Rule &rule)
 {
-    static const QRegularExpression hostChain(
-        u"^(KUBE-(?!ROUTER)|DOCKER|ufw6?-|FORWARD_|FWD[IO]?_|FINAL_|LIBVIRT_|filter_|RH-Firewall|LOG|MARK)"_s);
-    return calls(rule) && !rule.argument.contains(hostChain);
+    return calls(rule) && !netfilter::isHostChain(rule.argument);
 }
 
 class RulesetEvaluator {
@@ -188,7 +187,7 @@ private:
     void reportTrustedSources(const Ruleset &set)
     {
         static const QRegularExpression accepted(
-            uR"((?:^-A \S*(?i:input)\S* -s |ip saddr )([\d./]+) (?:-j ACCEPT|goto \S+_IN_trusted))"_s);
+            uR"((?:(?:^|\] )-A \S*(?i:input)\S* -s |ip saddr )([\d./]+) (?:-j ACCEPT|goto \S+_IN_trusted))"_s);
         for (const ArtifactLine &line : set.lines) {
             const QString source = accepted.match(QString::fromUtf8(line.text)).captured(1);
             if (!source.isEmpty() && !source.contains(kInnerRange)) {

@@ -33,34 +33,52 @@ inspect_unassigned() {
     for pair in $(words "$1"); do listed "${pair#*=}" "$2" || echo "unknown-address=${pair#*=}"; done
 }
 
-# change_files LIST FILE...
-change_files() {
-    addresses=$1
-    shift
-    for file; do
-        [ -f "$file" ] && mentions_old_address "$addresses" <"$file" || continue
-        with_new_addresses "$addresses" <"$file" >"$KEEP/edited"
-        replace "$file" "$KEEP/edited"
-    done
+kubelet_files='{path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet'
+
+# inspect_files LIST IS-STOPPED. The manifest of a running etcd is left as is: a restart could break the quorum.
+inspect_files() {
+    if [ -n "$2" ]; then pods="etcd $components"; else pods=kube-apiserver; fi
+    echo "files=$({
+        for file in $kubelet_files {path.kubernetes}/*.conf {path.kubernetes}/kubeadm-config.yaml \
+            /etc/etcd.env /etc/hosts /root/.kube/config; do
+            [ ! -f "$file" ] || ! mentions_old_address "$1" <"$file" || echo "$file"
+        done
+        for pod in $pods; do ! manifest_values "$pod" | mentions_old_address "$1" || echo "$manifests/$pod.yaml"; done
+        for file in {path.apiserver-cert} $(etcd_flag cert-file) $(etcd_flag peer-cert-file); do
+            [ ! -f "$file" ] || ! alternative_names "$file" | mentions_old_address "$1" || echo "$file"
+        done
+    } | sort -u | paste -sd , -)"
 }
 
-# A kubelet that listens on the old address cannot start, and must run before its pods are stopped.
-change_kubelet_address() {
-    change_files "$1" {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet
+# change_file LIST FILE
+change_file() {
+    [ -f "$2" ] && mentions_old_address "$1" <"$2" || return 0
+    with_new_addresses "$1" <"$2" >"$KEEP/edited"
+    replace "$2" "$KEEP/edited"
 }
 
-# The manifest of a running etcd is left as is: a restart could break the quorum.
+# `kubeadm certs renew` would keep the old address.
+change_certificate() {
+    alternative_names "$2" | mentions_old_address "$1" || return 0
+    if [ "$2" = {path.apiserver-cert} ]; then ca={path.ca-cert}; else ca={path.etcd-ca-cert}; fi
+    reissue "$2" "$ca" "$(alternative_names "$2" | with_new_addresses "$1")"
+    replace "$2" "$KEEP/issued.crt"
+}
+
+# change_kubelet_address LIST FILES. A kubelet that listens on the old address cannot start, and must run before its
+# pods are stopped.
+change_kubelet_address() { for file in $kubelet_files; do ! listed "$file" "$2" || change_file "$1" "$file"; done; }
+
+# change_addresses LIST FILES
 change_addresses() {
-    change_kubelet_address "$1"
-    change_files "$1" {path.kubernetes}/*.conf \
-        {path.kubernetes}/kubeadm-config.yaml "$stopped"/*.yaml "$manifests/kube-apiserver.yaml" \
-        /etc/etcd.env /etc/hosts /root/.kube/config
-    # `kubeadm certs renew` would keep the old address.
-    for file in {path.apiserver-cert} $(etcd_flag cert-file) $(etcd_flag peer-cert-file); do
-        [ -f "$file" ] && alternative_names "$file" | mentions_old_address "$1" || continue
-        if [ "$file" = {path.apiserver-cert} ]; then ca={path.ca-cert}; else ca={path.etcd-ca-cert}; fi
-        reissue "$file" "$ca" "$(alternative_names "$file" | with_new_addresses "$1")"
-        replace "$file" "$KEEP/issued.crt"
+    for file in $(words "$2"); do
+        case $file in
+        "$manifests/"*) change_file "$1" "$(manifest "$(basename "$file" .yaml)")" ;;
+        {path.apiserver-cert} | "$(etcd_flag cert-file)" | "$(etcd_flag peer-cert-file)")
+            change_certificate "$1" "$file"
+            ;;
+        *) change_file "$1" "$file" ;;
+        esac
     done
 }
 

@@ -64,6 +64,31 @@ inspect_certificates() {
     fi
     for file in $authorities {path.kubelet-client-cert}; do label expiring expiring "$file"; done
     for entry in $(renewable); do label expiring ends_within 2592000 "${entry#*=}"; done
+    printf '%s\n' "due=$(due_files | paste -sd , -)" "renewals=$(due_renewals | paste -sd , -)"
+}
+
+has_expiring_ca() {
+    embedded certificate-authority "$1" | base64 -d 2>/dev/null | openssl x509 -noout -checkend 2592000 2>/dev/null |
+        grep -q 'will expire'
+}
+
+due_files() {
+    for file in $authorities {path.kubelet-client-cert}; do ! expiring "$file" || echo "$file"; done
+    for file in {path.kubernetes}/*.conf; do [ ! -f "$file" ] || ! has_expiring_ca "$file" || echo "$file"; done
+    ! has_expiring_serving_certificate || echo {path.kubelet-pki}/kubelet.crt
+}
+
+# The new certificates last a year, so one that lasts longer is left as is.
+due_renewals() { for entry in $(renewable); do ! ends_within 31449600 "${entry#*=}" || echo "${entry%%=*}"; done; }
+
+# The workloads of kube-system. With an expired CA, only etcd's database still tells. A label has a limited length.
+inspect_restarts() {
+    keys='/registry/(daemonset|deployment)s/kube-system/'
+    echo "restarts=$({
+        kube -n kube-system get daemonset,deployment -o name ||
+            grep -aobE "$keys" "$data/member/snap/db" | records_at "$data/member/snap/db" | cut -d ' ' -f 3
+    } 2>/dev/null | sed -nE "s,^$keys,\\1/,; s,[.]apps/,/,; /^(daemonset|deployment).[a-z0-9.-]+\$/p" | sort -u |
+        awk '(size += length($0) + 1) < 2000' | paste -sd , -)"
 }
 
 back_up_certificates() {
@@ -74,10 +99,11 @@ back_up_certificates() {
     send kubelet "$KEEP/kubelet.crt"
 }
 
+# sign_certificates FILES, like install_certificates, changes only the files that the plan names.
 sign_certificates() {
     for ca in $authorities; do
         [ -f "$ca" ] || continue
-        if expiring "$ca"; then
+        if listed "$ca" "$1" && expiring "$ca"; then
             quietly openssl x509 -in "$ca" -signkey "$(signer_of "$ca")" -days 3650 -out "$KEEP/ca.crt"
             [ "$(public_id "$ca")" = "$(public_id "$KEEP/ca.crt")" ] || fail "$ca does not match its key"
             replace "$ca" "$KEEP/ca.crt"
@@ -95,7 +121,7 @@ sign_certificates() {
 
 install_certificates() {
     wanted=$(for file in $authorities {path.kubelet-client-cert}; do
-        ! expiring "$file" || echo "$(public_id "$file") $file"
+        ! listed "$file" "$1" || ! expiring "$file" || echo "$(public_id "$file") $file"
     done)
     for message in $(received issued); do
         echo "$message" | base64 -d | openssl x509 -out "$KEEP/new.crt"
@@ -108,6 +134,7 @@ install_certificates() {
         done
     done
     for file in $(grep -ls certificate-authority-data {path.kubernetes}/*.conf); do
+        listed "$file" "$1" || continue
         embedded certificate-authority "$file" | base64 -d >"$KEEP/old.crt"
         expiring "$KEEP/old.crt" && [ "$(public_id "$KEEP/old.crt")" = "$(public_id {path.ca-cert})" ] || continue
         with_current_ca <"$file" >"$KEEP/edited"
@@ -117,20 +144,27 @@ install_certificates() {
 
 with_current_ca() { sed "s|\(certificate-authority-data: \)[A-Za-z0-9+/=]*|\1$(base64 -w 0 {path.ca-cert})|"; }
 
-# Without a kubeconfig, kubeadm does not wait for the API server. It keeps the names of each certificate.
-# The new ones last a year, so one that lasts longer is left as is.
+# renew_control_plane NAMES. Without a kubeconfig, kubeadm does not wait for the API server. It keeps the names of
+# each certificate.
 renew_control_plane() {
     for entry in $(renewable); do
-        ends_within 31449600 "${entry#*=}" || continue
+        listed "${entry%%=*}" "$1" && ends_within 31449600 "${entry#*=}" || continue
+        rewritten=$(readlink -e "${entry#*=}" "$(signer_of "${entry#*=}")" || :)
+        for file in $rewritten; do keep_edit "$file"; done
         quietly kubeadm certs renew "${entry%%=*}" --cert-dir {path.pki} --kubeconfig "$KEEP/none"
+        for file in $rewritten; do note_written "$file"; done
         echo "renewed ${entry#*=}"
     done
     quietly openssl verify -CAfile {path.ca-cert} {path.apiserver-cert}
 }
 
+has_expiring_serving_certificate() {
+    expiring {path.kubelet-pki}/kubelet.crt && subject_of {path.kubelet-pki}/kubelet.crt | grep -q '@[0-9]*$'
+}
+
 # The kubelet creates its self-signed serving certificate only if there is none.
 discard_serving_certificate() {
-    if expiring {path.kubelet-pki}/kubelet.crt && subject_of {path.kubelet-pki}/kubelet.crt | grep -q '@[0-9]*$'; then
+    if has_expiring_serving_certificate; then
         mv {path.kubelet-pki}/kubelet.crt {path.kubelet-pki}/kubelet.key "$KEEP/"
     fi
 }
@@ -161,5 +195,11 @@ publish_ca() {
     kube -n kube-public get configmap cluster-info -o yaml >"$KEEP/cluster-info.yaml"
     with_current_ca <"$KEEP/cluster-info.yaml" | kube replace -f -
     retry 180 ca_published
-    kube -n kube-system rollout restart daemonset,deployment
+}
+
+restart_workloads() {
+    for workload in $(words "$1"); do
+        found=$(kube -n kube-system get --ignore-not-found -o name "$workload")
+        [ -z "$found" ] || kube -n kube-system rollout restart "$workload"
+    done
 }

@@ -4,7 +4,7 @@ recoveries:
     notNeeded: 'all checked nodes respond'
     title: 'Replace a control plane node'
     effect: 'Removes a dead node from etcd and Kubernetes, and joins a prepared machine in its place. The other nodes keep serving.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-join]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members, recovery-join]
     inspect:
       - inspect_node; inspect_etcd; inspect_replacement {option.member} {option.replacement}
       - label majority has_majority {primary.peers} {all.voter}; echo "silent=$(silent_members {primary.members} {all.voter})"
@@ -91,13 +91,14 @@ recoveries:
     notNeeded: 'the addresses match the configuration'
     title: 'Recover from an IP address change'
     effect: 'Updates manifests, certificates, kubeconfigs, etcd and ConfigMaps. If etcd has lost its quorum, it is rebuilt. If you can, restore the old address instead.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address, kubeconfig-copies]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address, kubeconfig-copies]
     inspect:
       - inspect_node; inspect_addresses {option.addresses}; inspect_source {option.source}
       - has_majority {primary.peers} {all.voter} || { echo rebuild=yes; echo rank={index}; }; inspect_vacated {all.members},{all.initial}
       - inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial}
-      - test -z {rebuild} || inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced}
-      - test -n {malformed} || inspect_unassigned {option.addresses} {all.address}
+      - test -z {rebuild} || inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced} {all.recorded}
+      - inspect_declared {option.members} {all.name},{option.fenced}
+      - test -n {malformed} || { inspect_unassigned {option.addresses} {all.address}; inspect_files {option.addresses} {rebuild}{moved}; }
     options:
       - id: addresses
         required: true
@@ -146,7 +147,7 @@ recoveries:
       - rebuild
       - nodes: moved
         text: 'Back up and update the kubelet configuration on {node}.'
-        run: change_kubelet_address {option.addresses}
+        run: change_kubelet_address {option.addresses} {files}
         undo: restore_files
       - stop
       - nodes: role=moved
@@ -154,9 +155,9 @@ recoveries:
         run: stop_control_plane
         undo: start_control_plane
       - survivor
-      - nodes: role
-        text: 'Back up and update the configuration and certificates on {node}.'
-        run: change_addresses {option.addresses}
+      - nodes: role,files
+        text: 'Back up and update these files on {node}: {files}'
+        run: change_addresses {option.addresses} {files}
         undo: restore_files
       - new-cluster
       - nodes: role=moved,etcd
@@ -185,10 +186,10 @@ recoveries:
     purpose: renewal
     title: 'Renew certificates'
     effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The control plane restarts, one node at a time.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates, kubeconfig-copies]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-snapshot, recovery-certificates, kubeconfig-copies]
     inspect:
       - inspect_node; inspect_etcd; inspect_certificates
-      - inspect_vacated {all.members}; test -z {leader} || echo serving={peer}
+      - inspect_vacated {all.members}; test -z {leader} || echo serving={peer}; test -z {expiring-ca} || inspect_restarts
       - test -z {etcd-expired} || inspect_absent {all.members} {all.peer},{all.vacated} ''
       - test {peers} = "$(echo {peers} | tr -d ,)" || echo "silent=$(silent_members {members} {all.serving})"
     roles:
@@ -226,7 +227,7 @@ recoveries:
       - some: role=primary,all.leader,all.silent
         warn: 'These etcd members are down or not listed: {all.silent}. Without them, etcd may lose its quorum, and the API is down, while each node restarts.'
       - some: expiring-ca
-        warn: 'The CA is re-signed for 10 years, and the pods in kube-system are restarted. Restart other pods that use the API yourself.'
+        warn: 'The CA is re-signed for 10 years. Restart the pods that use the API yourself, except those of the workloads that the last step names.'
     steps:
       - snapshot
       - nodes: role
@@ -236,14 +237,14 @@ recoveries:
       - nodes: role=primary
         receive: role
         text: 'Sign the expiring CA and kubelet certificates on {node}.'
-        run: sign_certificates
-      - nodes: role
+        run: sign_certificates {due}
+      - nodes: role,due
         receive: role=primary
-        text: 'Install the signed certificates on {node}.'
-        run: install_certificates
-      - nodes: control-plane
-        text: 'Run kubeadm certs renew on {node}.'
-        run: renew_control_plane
+        text: 'Replace the expiring certificates in these files on {node}: {due}'
+        run: install_certificates {due}
+      - nodes: control-plane,renewals
+        text: 'Run kubeadm certs renew on {node} for {renewals}.'
+        run: renew_control_plane {renewals}
       - pointOfNoReturn: 'From here on, the cluster runs with the new certificates and distributes them.'
       # Members without a vote come first, so that they can count toward the quorum when the others restart.
       - nodes: control-plane,!leader
@@ -263,8 +264,11 @@ recoveries:
         text: 'On {node}, update the copies of admin.conf that root and the login account have.'
         run: refresh_copies || echo 'update ~/.kube/config yourself'
       - nodes: role=primary,expiring-ca
-        text: 'Publish the CA in cluster-info, and restart the pods in kube-system.'
+        text: 'Publish the CA in cluster-info.'
         run: publish_ca
+      - nodes: role=primary,expiring-ca,all.restarts
+        text: 'Restart these workloads in kube-system: {all.restarts}'
+        run: restart_workloads {all.restarts}
     verify:
       says: 'etcd and the API server are healthy'
       command: verify_cluster {all.client} {all.peer}

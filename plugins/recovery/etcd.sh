@@ -42,8 +42,8 @@ inspect_etcd() {
     label data test -s "$data/member/snap/db" -a -d "$data/member/wal"
     [ -d "$data/member" ] || label moved-aside ls -d "$data"/member.before-*
     cluster=$(cluster_id "$peer")
-    members=$(http "$peer/members" 2>/dev/null | member_entries)
-    members=${members:-$(recorded_members "$data/member/snap/db")}
+    find_members "$data/member" "$(http "$peer/members" 2>/dev/null | member_entries)"
+    label recorded test "$membership" != unknown
     printf '%s\n' "members=$members" "peers=$(urls_of "$members")" "initial=$(etcd_flag initial-cluster)"
     label leader has_leader
     if metrics=$(http "$endpoint/metrics" 2>/dev/null); then

@@ -4,7 +4,7 @@ recoveries:
     purpose: backup
     title: 'Take an etcd snapshot'
     effect: 'Saves a snapshot under /var/lib/gordian/fixes on the node and verifies it with a test restore, or by its checksum if etcdutl is missing. It contains every Secret. Nothing is interrupted.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd]
     inspect: [inspect_node; inspect_etcd]
     options:
       - id: download
@@ -39,7 +39,7 @@ recoveries:
     purpose: download
     title: 'Download an etcd snapshot'
     effect: 'Copies a snapshot from a node to this computer, if its checksum is valid. It contains every Secret. Nothing is interrupted.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members, recovery-snapshot]
     inspect:
       - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot} {option.node}
     options:
@@ -74,7 +74,7 @@ recoveries:
     purpose: upload
     title: 'Upload an etcd snapshot'
     effect: 'Copies a snapshot from this computer to /var/lib/gordian/fixes on an etcd node, from where you can restore it. Nothing is interrupted.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members]
     inspect:
       - inspect_node; inspect_etcd; inspect_source {option.node}
     options:
@@ -104,11 +104,12 @@ recoveries:
     notNeeded: 'etcd has its quorum'
     title: 'Recover etcd quorum'
     effect: 'Rebuilds etcd from a surviving member. Use it only if the other members cannot be started again. Workloads keep running.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members]
     inspect:
       - inspect_node; inspect_etcd; inspect_source {option.source}; echo rebuild=yes
       - inspect_vacated {all.members},{all.initial}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial}
-      - inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced}
+      - inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced} {all.recorded}
+      - inspect_declared {option.members} {all.name},{option.fenced}
     options:
       - survivor
       - rebuild
@@ -163,13 +164,12 @@ recoveries:
     purpose: restore
     title: 'Restore etcd from a snapshot'
     effect: 'Returns all Kubernetes objects to their state in the snapshot. The current data is moved aside. The API is down meanwhile, and newer pods are then stopped.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members, recovery-snapshot]
     inspect:
       - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot} {option.node}; inspect_encryption; echo rebuild=yes
       - inspect_vacated {all.members},{all.initial},{all.saved}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial},{primary.saved}
-      - inspect_rebuild {all.members},"$(former_members {all.saved} {all.name})" {all.initial} {all.peer},{all.vacated} {option.fenced}
-      # The cluster may have grown since the snapshot, and --initial-cluster of its first node never shows that.
-      - label unrecorded test -z "$(urls_of {all.members})"
+      - inspect_rebuild {all.members},"$(former_members {all.saved} {all.name})" {all.initial} {all.peer},{all.vacated} {option.fenced} {all.recorded}
+      - inspect_declared {option.members} {all.name},{option.fenced}
       - test -z {snapshot} || label other-cipher needs_other_cipher {option.snapshot} {all.ciphers}
     options:
       - saved-snapshot
@@ -201,6 +201,8 @@ recoveries:
         warn: 'All writes after the snapshot will be lost. Its file is dated {modified}. Encrypted resources need the encryption keys of that time.'
       - some: role=primary,other-cipher,all.control-plane,!all.ciphers-unread
         warn: 'The snapshot has resources that are encrypted with a key that no API server here has. They will be unreadable until you add that key to the encryption configuration.'
+      - some: etcd,!quorum,all.quorum
+        warn: 'Other members have a quorum without {node}. If their data is right, use etcd-member instead, which loses no writes.'
       - absent
       - rebuild
     steps:
@@ -221,7 +223,7 @@ recoveries:
     notNeeded: 'no member is failing'
     title: 'Replace an etcd member'
     effect: 'Removes a member with lost, damaged or outdated data, and adds it again on the same node. The other members keep serving.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-members]
     inspect:
       - inspect_node; inspect_etcd
       - if is_named {option.member}; then echo target={client}; label serving test -n {quorum}; not_a_voter; fi

@@ -4,36 +4,6 @@ run=${KEEP%/*} run=${run##*/}
 
 inspect_source() { [ -n "$1" ] && ! is_named "$1" || echo eligible=yes; }
 
-inspect_snapshot() {
-    [ -z "$2" ] || is_named "$2" || return 0
-    [ "${1#/}" != "$1" ] && [ -f "$1" ] || return 0
-    trusted "$1"
-    printf '%s\n' "snapshot=$(sha256sum <"$1" | cut -c 1-16)" "modified=$(date -u -r "$1" +%Y-%m-%dT%H:%M:%SZ)"
-    label intact is_intact "$1"
-    label kubernetes grep -qaF /registry/namespaces/ "$1"
-    [ ! -e {path.ca-cert} ] || label same-ca grep -qaF -e "$(sed -n 6p {path.ca-cert})" "$1"
-    echo "saved=$(recorded_members "$1")"
-}
-
-# The names of the API server's encryption keys.
-inspect_encryption() {
-    file=$(flag kube-apiserver encryption-provider-config)
-    [ -n "$file" ] && file=$(host_path kube-apiserver "$file") && [ -f "$file" ] || return 0
-    gt_trusted "$file" || {
-        echo ciphers-unread=yes
-        return
-    }
-    echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' |
-        sort -u | paste -sd , -)"
-}
-
-# needs_other_cipher SNAPSHOT NAMES. A tenant can write the same prefix, so it only warns, and no name leaves the node.
-# https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#verifying-that-data-is-encrypted
-needs_other_cipher() {
-    grep -aoE 'k8s:enc:(aescbc|aesgcm|secretbox|kms):v[12]:[A-Za-z0-9_.-]+:' "$1" | awk -F : -v names=",$2," '
-        !index(names, "," $5 ",") { found = 1; exit } END { exit !found }'
-}
-
 require_no_quorum() { ! has_leader || fail 'etcd has a quorum again: roll back this recovery'; }
 
 require_rebuild_possible() {

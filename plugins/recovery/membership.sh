@@ -1,68 +1,8 @@
-# Who the etcd members are, and whether the ones that were not inspected are running.
+# Whether the etcd members that were not inspected are running.
 # A member is NAME=PEER-URL, and lists are separated by commas.
 
 urls_of() { for entry in $(words "$1"); do echo "${entry#*=}"; done | sort -u | paste -sd , -; }
 host_of() { echo "${1%:*}" | sed 's|.*//||' | tr -d '[]'; }
-
-# Reads etcd's JSON for members. One that never started is named after its host.
-# A malformed URL still counts, but is never used.
-member_entries() {
-    tr '{' '\n' | awk -F '"' '
-        {
-            url = name = ""
-            for (i = 2; i < NF; i++) if ($i == "peerURLs") url = $(i + 2); else if ($i == "name") name = $(i + 2)
-        }
-        !/"peerURLs"/ { next }
-        url !~ /^https?:\/\/([A-Za-z0-9][A-Za-z0-9.-]*|\[[0-9A-Fa-f:]+\]):[0-9]+$/ { url = "malformed" }
-        name !~ /^[A-Za-z0-9][A-Za-z0-9._-]*$/ { name = url; gsub(/^.*\/\/\[?|\]?:[0-9]+$/, "", name) }
-        { print name "=" url }' | sort -u | paste -sd , -
-}
-
-# The database is a bbolt file: https://github.com/etcd-io/bbolt/blob/main/internal/common/page.go
-# integers OFFSET WIDTH SIZE, in bytes
-integers() { od -An -v -j "$1" -tu"$2" -N "$3" "$database"; }
-integer() { integers "$1" "$2" "$2" | tr -d ' '; }
-bytes() { dd if="$database" bs=1 skip="$1" count="$2"; }
-
-# bolt_entries PAGE-OFFSET DEPTH: the offset and size of each key below a page, and the size of the value
-# that follows it.
-bolt_entries() (
-    at=$1 depth=$2
-    number at depth
-    kind=$(integer $((at + 8)) 2) count=$(integer $((at + 10)) 2)
-    number kind count && [ "$depth" -le 2 ] && [ "$count" -le 64 ] || exit 0
-    integers $((at + 16)) 4 $((count * 16)) | while read -r _ second third fourth; do
-        number second third fourth || break
-        at=$((at + 16))
-        case $kind in
-        1) bolt_entries $((third * page)) $((depth + 1)) ;;
-        2) echo $((at + second)) "$third" "$fourth" ;;
-        esac
-    done
-)
-
-# recorded_members DATABASE: from the bucket "members". Tenants write most of the file, so it is never searched.
-recorded_members() (
-    database=$1
-    [ "$(integer 16 4)" = 3977042669 ] || exit 0
-    page=$(integer 24 4)
-    number page || exit 0
-    # Of the two meta pages, the one with the later transaction has the current root.
-    root=$(for meta in 0 "$page"; do
-        number meta
-        integers $((meta + 32)) 8 40 | xargs
-    done | sort -n -k 5 | tail -n 1 | cut -d ' ' -f 1)
-    number root || exit 0
-    bolt_entries $((root * page)) 0 | while read -r key size _; do
-        number key size && [ "$size" = 7 ] && [ "$(bytes "$key" 7)" = members ] || continue
-        # A small bucket has no page of its own, and follows its header.
-        root=$(integer $((key + 7)) 8)
-        number root || continue
-        bolt_entries $((root > 0 ? root * page : key + 23)) 0
-    done | while read -r key size length; do
-        ! number key size length || [ "$length" -gt 65536 ] || bytes $((key + size)) "$length"
-    done | member_entries
-) 2>/dev/null
 
 # A completed handshake and a reset both come from a running machine.
 port_answers() {
@@ -83,7 +23,10 @@ machine_answers() {
 }
 
 require_fenced() {
-    for url in $(words "$1"); do ! machine_answers "$url" || fail "the machine of $url is running: power it off"; done
+    for url in $(words "$1"); do
+        ! machine_answers "$url" || fail "the machine of $url is running, although it counted as lost." \
+            'If it is part of a healthy majority, leave this recovery and use etcd-member; otherwise fence it again'
+    done
 }
 
 # kube-proxy puts the external IPs of Services on kube-ipvs0 of every node.
@@ -118,11 +61,16 @@ silent_members() {
 # former_members SAVED NAMES: the members in a snapshot that no inspected member has succeeded.
 former_members() { for entry in $(words "$1"); do listed "${entry%%=*}" "$2" || echo "$entry"; done | paste -sd , -; }
 
+# The WAL records only the address of a member that joined, so another record may have a better name for it.
+named_first() {
+    words "$1" | tr ' ' '\n' | awk -F = 'index($2, $1) { later = later " " $0; next } { print } END { print later }'
+}
+
 # inspect_absent MEMBERS ACCOUNTED-URLS FENCED. Each of the other members is up ("running"), or else unknown.
 # Silence may be a partition, so only the operator can vouch for an unknown one.
 inspect_absent() {
     absent='' names='' running='' unknown='' hosts=''
-    for entry in $(words "$1"); do
+    for entry in $(named_first "$1"); do
         url=${entry#*=}
         ! listed "$url" "$2,$absent" || continue
         absent=$absent,$url names=$names,${entry%%=*}
@@ -137,12 +85,17 @@ inspect_absent() {
     [ -z "$hosts" ] || [ -z "$peer" ] || echo "dial=$(host_of "$peer")$hosts"
 }
 
-# inspect_rebuild RECORDED CONFIGURED ACCOUNTED-URLS FENCED.
-# --initial-cluster may be years old, so it only stands in for lost records.
+# inspect_rebuild MEMBERS CONFIGURED ACCOUNTED-URLS FENCED IS-RECORDED
+# --initial-cluster and a snapshot may be years old, so they can add members, but never show that there are no others.
 inspect_rebuild() {
-    label unrecorded test -z "$(urls_of "$1")"
-    if [ -n "$(urls_of "$1")" ]; then inspect_absent "$1" "$3" "$4"; else inspect_absent "$2" "$3" "$4"; fi
+    label unrecorded test -z "$5"
+    if [ -n "$5" ]; then inspect_absent "$1" "$3" "$4"; else inspect_absent "$1,$2" "$3" "$4"; fi
     label api api_serves
+}
+
+# inspect_declared NAMES INSPECTED-OR-FENCED
+inspect_declared() {
+    echo "unlisted=$(for each in $(words "$1"); do listed "$each" "$2" || echo "$each"; done | paste -sd , -)"
 }
 
 require_api_down() {

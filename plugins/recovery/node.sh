@@ -97,12 +97,28 @@ back_up() {
     done
 }
 
+note_written() { sha256sum <"$1" >>"$KEEP/written"; }
+
+# keep_edit PATH: before it is overwritten, unless it is still the backup, or what this recovery wrote.
+keep_edit() {
+    [ -e "$1" ] && ! cmp -s "$1" "$KEEP/files$1" || return 0
+    [ -d "$1" ] || ! grep -qsxF "$(sha256sum <"$1")" "$KEEP/written" || return 0
+    mkdir -p "$KEEP/later-edits${1%/*}"
+    kept=$KEEP/later-edits$1
+    while [ -e "$kept" ]; do kept=$kept.next; done
+    cp -a "$1" "$kept"
+    sync "$kept"
+    echo "$1 was edited since this recovery began: that version is kept as $kept" | tee -a "$KEEP/later-edits.txt"
+}
+
 # replace FILE SOURCE: atomically, keeping the owner and mode. The kubelet ignores dotfiles.
 replace() {
     [ -s "$2" ] || fail "no new contents for $1"
     ! cmp -s "$1" "$2" || return 0
     back_up "$1"
     destination=$(readlink -f "$1")
+    keep_edit "$destination"
+    note_written "$2"
     cp -a --remove-destination "$destination" "${destination%/*}/.gordian-new"
     cat "$2" >"${destination%/*}/.gordian-new"
     sync "${destination%/*}/.gordian-new"
@@ -112,6 +128,7 @@ replace() {
 
 restore_files() {
     [ -d "$KEEP/files" ] || return 0
+    [ ! -e "$KEEP/later-edits.txt" ] || cat "$KEEP/later-edits.txt"
     find "$KEEP/files" -type f | while read -r copy; do replace "${copy#"$KEEP/files"}" "$copy"; done
 }
 

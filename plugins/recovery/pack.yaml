@@ -8,6 +8,8 @@ commands:
     run: !file membership.sh
   recovery-members:
     run: !file members.sh
+  recovery-snapshot:
+    run: !file snapshot.sh
   recovery-join:
     run: !file join.sh
   recovery-certificates:
@@ -81,19 +83,21 @@ recoveryParts:
   absent:
     checks:
       - some: running
-        refuse: 'The machines of these etcd members are running, but could not be inspected: {running}. Add them to the nodes, or power them off.'
+        refuse: 'The machines of these etcd members are running, but could not be inspected: {running}. Add them to the nodes. If they are a healthy majority, use etcd-member for the failed member.'
       - some: answered
-        refuse: 'These etcd members answer this computer, but not {node}: {answered}. Fix the network between them, or power those machines off.'
+        refuse: 'These etcd members answer this computer, but not {node}: {answered}. Fix the network between them, and add them to the nodes. If they are a healthy majority, use etcd-member for the failed member.'
       - some: answers,all.absent
-        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again.'
+        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login, then connect again. If it is part of a healthy majority, use etcd-member.'
       # A member that has lost its data no longer knows the others.
       - some: answers,all.rebuild
-        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again.'
+        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login, then connect again. If it is part of a healthy majority, use etcd-member.'
 
   rebuild:
     options:
       - id: fenced
         title: 'Missing members that you have powered off or disconnected for good, separated by commas'
+      - id: members
+        title: 'All etcd members, separated by commas; needed only if no node has a record of them'
     roles:
       - id: member
         nodes: rebuild,etcd
@@ -107,11 +111,15 @@ recoveryParts:
       - some: rebuild,api,!all.leader
         refuse: 'The API serves data, so etcd has a quorum on nodes that could not be inspected. Add them, and use etcd-member for a single member.'
       - some: rebuild,role=primary,unknown
-        refuse: 'These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that they are powered off, set the option fenced={absent-names}.'
+        refuse: 'These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes: then fix the network, add them to the nodes, and use etcd-member. Only if their machines are lost and stay down, set the option fenced={absent-names}.'
+      - some: rebuild,role=primary,unrecorded,!option.members
+        refuse: 'No node has a complete record of the etcd members, so others may be running. Add the other control plane and etcd nodes; if they are a healthy majority, use etcd-member. If there are no others, set the option members={all.name}.'
+      - some: rebuild,role=primary,unlisted
+        refuse: 'These etcd members are neither among the nodes nor fenced: {unlisted}. Add them to the nodes.'
+      - some: rebuild,role=primary,unrecorded
+        warn: 'You have declared that etcd has no other members than {option.members}. If another one is running, you will have two clusters.'
       - some: rebuild,role=primary,absent,option.delete-nodes!=yes
         warn: 'You have declared these members fenced: {absent-names}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster.'
-      - some: rebuild,role=primary,unrecorded
-        warn: 'No node has a readable record of the etcd members. Make sure that every member is listed or powered off.'
       - some: unreachable
         warn: '{node} is unreachable and will not be changed.'
     steps:

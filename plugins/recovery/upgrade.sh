@@ -37,6 +37,7 @@ inspect_target() {
     echo "target=$1"
     label kubelet-newer test "$(newest "${1%.*},${4%.*}")" != "${1%.*}"
     [ -n "$(versions)" ] || return 0
+    outdated=
     label unapplied test "$2" != "$1"
     label kubeadm-ready test "${3%.*}" = "${1%.*}" -a "$(newest "$1,$3")" = "$3"
     for pod in $components; do
@@ -44,13 +45,16 @@ inspect_target() {
             echo started=1
         else
             echo pending=yes
+            outdated=$outdated,$pod
             [ -n "$(saved_manifest "$pod" "$1")" ] || echo "unsaved=$pod"
         fi
     done
+    echo "outdated=${outdated#,}"
 }
 
+# restore_manifests VERSION PODS
 restore_manifests() {
-    for pod in $components; do
+    for pod in $(words "$2"); do
         [ "$(version_in "$manifests/$pod.yaml" 2>/dev/null)" != "$1" ] || continue
         file=$(saved_manifest "$pod" "$1")
         trusted "$file"

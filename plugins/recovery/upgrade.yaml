@@ -27,7 +27,7 @@ recoveries:
     notNeeded: 'no upgrade was interrupted'
     title: 'Finish an interrupted upgrade'
     effect: 'Runs kubeadm upgrade on one control plane node at a time, up to the newest version in their manifests.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-upgrade]
     inspect:
       - inspect_node; inspect_etcd; inspect_upgrade
       - label incomplete test "$(words {all.inspected} | wc -w)" -lt {registered}
@@ -76,7 +76,7 @@ recoveries:
     notNeeded: 'no upgrade was interrupted'
     title: 'Roll back an interrupted upgrade'
     effect: 'Restores the control plane manifests that kubeadm saved. etcd keeps its version and its data.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]
+    scripts: [recovery-node, etcd-records, recovery-membership, recovery-etcd, recovery-upgrade]
     inspect:
       - inspect_node; inspect_etcd; inspect_upgrade
       - label incomplete test "$(words {all.inspected} | wc -w)" -lt {registered}
@@ -102,8 +102,8 @@ recoveries:
       - snapshot
       - upgrade
       - nodes: pending
-        text: 'Restore the manifests of {target} on {node}.'
-        run: restore_manifests {target}; require_version {target}
+        text: 'Restore these manifests of {target} on {node}: {outdated}'
+        run: restore_manifests {target} {outdated}; require_version {target}
     verify:
       says: 'etcd and the API server are healthy'
       command: require_version {target}; verify_cluster {all.client}

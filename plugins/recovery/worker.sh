@@ -17,7 +17,7 @@ inspect_worker() {
     if [ "$1" = "$(uname -n)" ]; then
         # An unfinished kubeadm init has its own CA.
         printf '%s\n' "new=$(echo "$1" | tr '[:upper:]' '[:lower:]')" ca= control-plane=
-        [ -z "$(leftovers)" ] || echo leftovers=yes
+        echo "leftovers=$(leftovers | paste -sd , -)"
         label etcd-data test -e {path.etcd-data}/member -o -e "${data:-/nonexistent}/member"
         # The UID of a static pod has no dashes.
         label has-pods ls -d {path.kubelet}/pods/*-*
@@ -30,12 +30,13 @@ inspect_worker() {
     fi
 }
 
-# Unlike kubeadm reset, this deletes nothing and never contacts etcd.
+# set_leftovers_aside FILES. Unlike kubeadm reset, this deletes nothing and never contacts etcd.
 set_leftovers_aside() {
     [ ! -e {path.etcd-data}/member ] || fail 'this node has etcd data'
     ! systemctl -q is-active kubelet || touch "$KEEP/kubelet-was-active"
     systemctl stop kubelet
-    for file in $(leftovers); do
+    for file in $(words "$1"); do
+        [ -e "$file" ] || continue
         trusted "$file"
         mkdir -p "$KEEP/leftovers${file%/*}"
         echo "$file" >>"$KEEP/moved"
@@ -45,7 +46,9 @@ set_leftovers_aside() {
 
 restore_leftovers() {
     [ ! -e "$KEEP/moved" ] || while read -r file; do
-        [ ! -e "$KEEP/leftovers$file" ] || mv -T "$KEEP/leftovers$file" "$file"
+        [ -e "$KEEP/leftovers$file" ] || continue
+        keep_edit "$file"
+        mv -T "$KEEP/leftovers$file" "$file"
     done <"$KEEP/moved"
     [ ! -e "$KEEP/kubelet-was-active" ] || systemctl start kubelet
 }

@@ -54,8 +54,8 @@ recoveries:
         text: 'Create a key on {node} to receive the join credentials.'
         run: request_join
       - nodes: role=new,leftovers
-        text: 'Stop the kubelet on {node}, and move its kubeconfigs, certificates and control plane manifests into the backups.'
-        run: set_leftovers_aside
+        text: 'Stop the kubelet on {node}, and move these into the backups: {leftovers}'
+        run: set_leftovers_aside {leftovers}
         undo: restore_leftovers
       - nodes: role=primary
         receive: role=new

@@ -40,6 +40,18 @@ settings:
       ^(User|Group)$ ^(--)?address$ bind.?address ^Protect ^Private ^Restrict NoNewPrivileges Capabilit SystemCallFilter
       ^(ReadOnly|Inaccessible)Paths$ securityContext seccomp apparmor selinux protect-kernel unsafe.?sysctls
 
+  hardening:
+    hardening: >-
+      audit (?<!disable-)admission-(plugins|control) authoriz use-service-account-credentials encryption-provider tls.?min cipher anonymous
+      kubelet-certificate-authority client.?cert.?auth client.?ca.?file serverTLSBootstrap rotate.*cert service-account-lookup profiling
+      read.?only.?port bind.?address allow.?privileged ^(Service\.)?(User|Group|Protect|Private|Restrict) NoNewPrivileges Capabilit
+      SystemCallFilter (ReadOnly|Inaccessible)Paths securityContext seccomp apparmor selinux protect.?kernel automountServiceAccountToken
+      ^kernel\.(kptr|dmesg|yama|unprivileged|randomize) ^fs\.protected
+    weak: >-
+      AlwaysAllow AlwaysAdmit disable-admission-plugins= token-auth-file= (anonymous|insecure|profiling|privilege)[^=]*=true
+      (read.?only|insecure).?port=[1-9] bind.?address=(0\.0\.0\.0|::) tls.?min[^=]*=\D*1.?[01]$ cipher[^=]*=.*(CBC|3DES|RC4)
+      (client.?cert.?auth|lookup|credentials|runAsNonRoot|readOnlyRoot|seccompDefault|protect.?kernel)[^=]*=false =Unconfined
+
   cluster:
     title: cluster
     protected: >-

@@ -22,6 +22,15 @@ probes:
     run: !file list-directory.sh
     seconds: 20
 
+  tool.find-file:
+    component: host
+    writer: tenant
+    wave: 5
+    title: 'Find a file or program by its name, also if it was moved or has a suffix such as .bak'
+    ask: gordianctl mcp
+    run: !file find-file.sh
+    seconds: 20
+
   tool.inspect-certificate:
     component: host
     writer: tenant

@@ -1,6 +1,6 @@
 {use:tool-scope}
-case ${TOOL_NAMESPACE:?} in
-kube-system | kube-flannel | calico-system | calico-apiserver | tigera-operator | cilium) ;;
+case " $system_namespaces " in
+*" ${TOOL_NAMESPACE:?} "*) ;;
 *) may_read_applications || refuse "$TOOL_APPLICATION_DATA" ;;
 esac
 found=

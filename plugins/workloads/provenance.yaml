@@ -14,6 +14,11 @@ provenance:
   # An unstructured message can hold raw line breaks, followed by anything. journald gives all lines of one write the same time.
   - in: [kubelet.journal*]
     lines: ['^(\S+\.\d{6}\S* \S+ \S+\[\d+\]: )[IWEF]\d{4} [\d:.]+ +\d+ \S+\] [^"]']
+  - in: [runtime.journal]
+    lines: ['^(\S+\.\d{6}\S* \S+ \S+\[\d+\]: )']
+  # The runtime stamps the lines of a container one by one, microseconds apart.
+  - in: [apiserver.log, controller-manager.log, scheduler.log, kube-proxy.log]
+    lines: ['^(\S+\.\d\d)\d{4,}\S* std(?:out|err) [FP] [IWEF]\d{4} [\d:.]+ +\d+ \S+\] [^"]']
 
   # Only administrators can create pods and events in these namespaces.
   - in: [workloads.events]
@@ -56,6 +61,26 @@ provenance:
       - 'container init.*(?:write \S*/sys/|write sysctl|/proc/sys/\S+ no such file)|sysctl \\*"'   # sysctls
       - 'seccomp (?:profile|spec)|(?i:selinux (?:option|label|level))|/attr/(?:exec|keycreate)|user (?:namespace|string)|unable to setup user|setgroups'   # security_context
       - 'memory limit too low|unable to set memory limit|(?:cpu\.(?:cfs_quota_us|max)|memory\.(?:limit_in_bytes|max))\W+ (?:invalid argument|device or resource busy)'   # resources
+
+  # A CNI plugin can read a pod's annotations and quote them in any words. Its error counts for the node only if the plugin
+  # reads none, or the error begins with words that are about the node. The prefix ends where the plugin's text begins.
+  - in: &sandboxes [kubelet.journal*, runtime.journal]
+    writer: control-plane
+    prefix: '^(?:[^\s\]]+ +){0,4}(?:[\w.-]+(?:\[\d+\])?: )?(?:[IWEF]\d{4} [\d:.]+ +\d+ \S+\] |time="[^"]+" level=\w+ msg=)"?(?:Failed to (?:create|stop) sandbox|(?:[Cc]reate|Run|Stop)PodSandbox |(?:Error syncing pod|killPodWithSyncResult)[^:]*(?:(?:skipping|failed): [^:]*)?PodSandbox)(?:[^:]*(?:[Ee]rror|failed|\)\\*"?|for pod [^\s:]+|Name|Uid|Namespace|Attempt):)*[^:]*(?:network for sandbox [^\s:]+|" network|CNI network [^\s:]+): (?:plugin type=\W+multus\W+ (?:name=\S+ )?failed \(\w+\): )?(?:(?:Multus: )?\[[\w./:-]+\]: error adding container to network [^\s:]+: )?'
+    lines:
+      - 'plugin type=\W+(?:bridge|ptp|flannel|loopback|host-local|firewall|tuning|portmap|bandwidth|weave-net)\W'
+      - '(?:plugin type=\S+ (?:name=\S+ )?failed \(\w+\): )?(?:failed to delegate add: )?(?:failed to (?:find plugin|load flannel|open iptables|set bridge addr|(?:make|create) (?:veth|bridge)|add route|allocate for range \d+: no IP|request (?:\d+ )?IPv[46] addresses)|(?:l?stat|open|fork/exec) /(?:etc|opt|run|usr|var|proc)/|loadFlannelSubnetEnv|netplugin failed|incompatible CNI versions|cni plugin not initialized|running \[|(?:Get|Post) \\*"?https?://|connection is unauthorized|error (?:getting ClusterInformation|creating calico client|adding host side routes)|could not initialize etcdv3|Calico is currently not ready|no configured Calico pools|cannot (?:find a qualified ippool|allocate new block)|resource does not exist: Node\(|the given pool \([\da-f.:/]+\) does not|[Uu]nable to (?:connect to Cilium|create Cilium|create endpoint: (?:\[PUT \S+\[429\]|Cilium API client timeout)|allocate IP (?:address: Post|via local cilium agent: \[POST /ipam\]\[502\] postIpamFailure\W+(?:range is full|all |No more IPs|no IPs)))|CmdAdd \(shim\): failed to send CNI request)'
+      - '(?:Multus: \[[\w./-]+\]: (?:[\w ]+: )+)?cannot find a network-attachment-definition \([\w.-]+\) in namespace \([\w-]+\)[^()]*$'
+  - in: *sandboxes
+    writer: control-plane
+    namespaces: *system
+    prefix: '^(?:[^\s\]]+ +){0,4}(?:[\w.-]+(?:\[\d+\])?: )?'
+    lines:
+      - '[IWEF]\d{4} [\d:.]+ +\d+ \S+\] [Cc]reatePodSandbox for pod "[\w.-]+_{namespaces}\('
+      - 'time="[^"]+" level=error msg="RunPodSandbox for &PodSandboxMetadata\{Name:[\w.-]+,Uid:[\w-]+,Namespace:{namespaces},'
+  - in: *sandboxes
+    writer: tenant
+    lines: ['(?:\d\] |level=\w+ msg=).*(?:PodSandbox|Failed to \w+ sandbox).*(?:network for sandbox \S+|" network|CNI network \S+): ']
 
   - in: *klogs
     writer: control-plane
@@ -110,7 +135,10 @@ provenance:
       - '\b(?:horizontal|cronjob_controller\w*|pv_controller|field[mM]anager|warnings)\.go:\d+\]|\bEvent\(v1\.'
   - in: [runtime.journal]
     writer: tenant
-    lines: ['msg="(?:Exec(?:Sync)? for|(?:Create|Start)Container |Container creation error|PullImage )']
+    lines:
+      - 'msg="(?:Exec(?:Sync)? for|(?:Create|Start)Container |Container creation error|PullImage )'
+      # The runtime passes on the log of Calico's plugin, which quotes annotations. Its result is logged again as a sandbox error.
+      - '^(?:\S+ +){0,4}\S+\[\d+\]: \d{4}-\d\d-\d\d [\d:.]+ \[[A-Z]+\]\[\d+\] '
 
   # Any pod chooses the names that it looks up, and the names of its processes. Static pods have a UID without dashes.
   - in: [coredns.log]

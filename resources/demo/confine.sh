@@ -67,7 +67,7 @@ demo_do() {
     gr_keep | gr_restore) gr_do "$demo_number" demo_at 3 "$demo_call" "$@" ;;
     gr_ask) gr_do "$demo_number" demo_ask "$@" ;;
     gr_tools | gr_owner | gr_open | gr_close | gr_forget | gr_store | gr_note | gr_hand_over | gr_after | \
-        gr_ran | gr_unit | gr_service)
+        gr_notes | gr_ran | gr_unit | gr_service)
         gr_do "$demo_number" "$demo_call" "$@"
         ;;
     *) gr_do "$demo_number" demo_refuse ;;

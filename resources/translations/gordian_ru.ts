@@ -8,38 +8,6 @@
         <translation>Подробности о причине</translation>
     </message>
     <message>
-        <source>Causal chain</source>
-        <translation>Цепочка причин</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>Подтверждения</translation>
-    </message>
-    <message>
-        <source>Supporting evidence</source>
-        <translation>Косвенные признаки</translation>
-    </message>
-    <message>
-        <source>Conflicting evidence</source>
-        <translation>Противоречащие данные</translation>
-    </message>
-    <message>
-        <source>How to fix</source>
-        <translation>Как исправить</translation>
-    </message>
-    <message>
-        <source>Fix, if confirmed</source>
-        <translation>Исправление, если подтвердится</translation>
-    </message>
-    <message>
-        <source>Symptoms a fix should resolve</source>
-        <translation>Симптомы, которые должно устранить исправление</translation>
-    </message>
-    <message>
-        <source>Additional evidence</source>
-        <translation>Дополнительные подтверждения</translation>
-    </message>
-    <message>
         <source>Also considered</source>
         <translation>Также рассмотрены</translation>
     </message>
@@ -85,6 +53,145 @@
     <message>
         <source>next checks</source>
         <translation>следующие проверки</translation>
+    </message>
+</context>
+<context>
+    <name>ChangeWords</name>
+    <message>
+        <source>Write a new text</source>
+        <translation>Записать новый текст</translation>
+    </message>
+    <message>
+        <source>Apply a manifest</source>
+        <translation>Применить манифест</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Добавить</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>Загрузить</translation>
+    </message>
+    <message>
+        <source>Pull</source>
+        <translation>Скачать</translation>
+    </message>
+    <message>
+        <source>Set to</source>
+        <translation>Задать значение</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Настройка</translation>
+    </message>
+    <message>
+        <source>Flag</source>
+        <translation>Флаг</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Файл</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Юнит</translation>
+    </message>
+    <message>
+        <source>Kernel parameter</source>
+        <translation>Параметр ядра</translation>
+    </message>
+    <message>
+        <source>Kernel module</source>
+        <translation>Модуль ядра</translation>
+    </message>
+    <message>
+        <source>Mount</source>
+        <translation>Точка монтирования</translation>
+    </message>
+    <message>
+        <source>Firewall rule</source>
+        <translation>Правило файрвола</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Маршрут</translation>
+    </message>
+    <message>
+        <source>Network interface</source>
+        <translation>Сетевой интерфейс</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Образ</translation>
+    </message>
+    <message>
+        <source>API object</source>
+        <translation>Объект API</translation>
+    </message>
+    <message>
+        <source>Field of an API object</source>
+        <translation>Поле объекта API</translation>
+    </message>
+    <message>
+        <source>Move to the backup</source>
+        <translation>Убрать в резервную копию</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Удалить</translation>
+    </message>
+    <message>
+        <source>Rename to</source>
+        <translation>Переименовать в</translation>
+    </message>
+    <message>
+        <source>Edit the text</source>
+        <translation>Изменить текст</translation>
+    </message>
+    <message>
+        <source>Move here from</source>
+        <translation>Переместить сюда из</translation>
+    </message>
+    <message>
+        <source>Tag the local image</source>
+        <translation>Взять локальный образ</translation>
+    </message>
+    <message>
+        <source>Copy from the path</source>
+        <translation>Скопировать из пути</translation>
+    </message>
+    <message>
+        <source>Copy from the node</source>
+        <translation>Скопировать с узла</translation>
+    </message>
+    <message>
+        <source>Set the mode to</source>
+        <translation>Задать права</translation>
+    </message>
+    <message>
+        <source>Restore from its package</source>
+        <translation>Восстановить из пакета</translation>
+    </message>
+    <message>
+        <source>Regenerate with kubeadm</source>
+        <translation>Создать заново через kubeadm</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Перезапустить</translation>
+    </message>
+    <message>
+        <source>Undo the last rollout</source>
+        <translation>Откатить последнее развёртывание</translation>
+    </message>
+    <message>
+        <source>Revert to the earlier state</source>
+        <translation>Вернуть прежнее состояние</translation>
+    </message>
+    <message>
+        <source>Connect to the node and diagnose it to apply a change.</source>
+        <translation>Чтобы применить изменение, подключитесь к узлу и выполните диагностику.</translation>
     </message>
 </context>
 <context>
@@ -614,6 +721,13 @@
     </message>
 </context>
 <context>
+    <name>KeptFile</name>
+    <message>
+        <source>The previous %1 is kept as %2.</source>
+        <translation>Прежний файл %1 сохранён как %2.</translation>
+    </message>
+</context>
+<context>
     <name>NodeRows</name>
     <message>
         <source>this computer</source>
@@ -953,6 +1067,10 @@
     <message>
         <source>Health</source>
         <translation>Состояние</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Изменить…</translation>
     </message>
 </context>
 <context>
@@ -1304,6 +1422,88 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::ChangeDialog</name>
+    <message>
+        <source>Look up</source>
+        <translation>Найти</translation>
+    </message>
+    <message>
+        <source>Change an object</source>
+        <translation>Изменение объекта</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
+    </message>
+    <message>
+        <source>Show its collected value, and the values that it could get.</source>
+        <translation>Показать собранное значение и возможные новые.</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Вид</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Узел</translation>
+    </message>
+    <message>
+        <source>File or API object</source>
+        <translation>Файл или объект API</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Имя</translation>
+    </message>
+    <message>
+        <source>No such object was collected. You can still change it by its full name.</source>
+        <translation>Такого объекта нет в собранных данных. Его всё равно можно изменить, указав полное имя.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangeForm</name>
+    <message>
+        <source>Operation</source>
+        <translation>Операция</translation>
+    </message>
+    <message>
+        <source>New value</source>
+        <translation>Новое значение</translation>
+    </message>
+    <message>
+        <source>Text to replace; it must occur exactly once</source>
+        <translation>Заменяемый текст; он должен встречаться ровно один раз</translation>
+    </message>
+    <message>
+        <source>New text</source>
+        <translation>Новый текст</translation>
+    </message>
+    <message>
+        <source>&amp;Preview…</source>
+        <translation>П&amp;редпросмотр…</translation>
+    </message>
+    <message>
+        <source>Preview the change</source>
+        <translation>Предпросмотр изменения</translation>
+    </message>
+    <message>
+        <source>Current value: not set, or not collected</source>
+        <translation>Текущее значение не задано или не собрано</translation>
+    </message>
+    <message>
+        <source>Current value</source>
+        <translation>Текущее значение</translation>
+    </message>
+    <message>
+        <source>Preview…</source>
+        <translation>Предпросмотр…</translation>
+    </message>
+    <message>
+        <source>Show command</source>
+        <translation>Показать команду</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::ChangePanel</name>
     <message>
         <source>Back</source>
@@ -1352,6 +1552,25 @@
     <message>
         <source>This change led to: %1</source>
         <translation>К чему привело это изменение: %1</translation>
+    </message>
+    <message>
+        <source>Gordian cannot restore the earlier state.</source>
+        <translation>Gordian не может восстановить прежнее состояние.</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Изменить…</translation>
+    </message>
+    <message>
+        <source>Revert…</source>
+        <translation>Вернуть как было…</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangeRequests</name>
+    <message>
+        <source>A fix is in progress. Wait for it to finish, or stop it first.</source>
+        <translation>Выполняется исправление. Дождитесь завершения или остановите его.</translation>
     </message>
 </context>
 <context>
@@ -2590,8 +2809,8 @@
         <translation>Показано результатов</translation>
     </message>
     <message>
-        <source>No issues found</source>
-        <translation>Проблем не найдено</translation>
+        <source>No failed checks</source>
+        <translation>Нет проверок с ошибками</translation>
     </message>
 </context>
 <context>
@@ -2685,6 +2904,10 @@
     <message>
         <source>To roll back:</source>
         <translation>Для отката:</translation>
+    </message>
+    <message>
+        <source>Show the command</source>
+        <translation>Показать команду</translation>
     </message>
 </context>
 <context>
@@ -2810,6 +3033,14 @@
     <message>
         <source>Unfinished fix on %1 (%2): %3</source>
         <translation>Незавершённое исправление на %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Unfinished fix %1: its journal is damaged. Diagnose its node to recover it from there.</source>
+        <translation>Незавершённое исправление %1: журнал повреждён. Запустите диагностику его узла, чтобы восстановить журнал оттуда.</translation>
+    </message>
+    <message>
+        <source>journal damaged</source>
+        <translation>журнал повреждён</translation>
     </message>
 </context>
 <context>
@@ -3022,14 +3253,6 @@
         <translation>Исходная проблема может вернуться: %1</translation>
     </message>
     <message>
-        <source>Reverted on %1. Gordian now checks whether that helps, and rolls it back if not.</source>
-        <translation>Прежнее значение возвращено на %1. Gordian проверяет, помогло ли это, и иначе выполнит откат.</translation>
-    </message>
-    <message>
-        <source>The revert did not help and was rolled back. The diagnosis now turns to other changes.</source>
-        <translation>Возврат не помог и отменён. Теперь диагностика рассматривает другие изменения.</translation>
-    </message>
-    <message>
         <source>Click Roll back. Later, also after restarting Gordian, use “Roll back a fix” on the Fix page.</source>
         <translation>Нажмите «Откатить». Позже, в том числе после перезапуска Gordian, используйте «Откатить исправление» на странице «Исправление».</translation>
     </message>
@@ -3044,6 +3267,30 @@
     <message>
         <source>Paused at the point of no return. What was stopped stays down until you continue or roll back.</source>
         <translation>Пауза перед точкой невозврата. Остановленные компоненты не работают, пока вы не продолжите или не выполните откат.</translation>
+    </message>
+    <message>
+        <source>Something new failed after the change, so it was rolled back.</source>
+        <translation>После изменения появился новый сбой, поэтому выполнен откат.</translation>
+    </message>
+    <message>
+        <source>The change did not help and was rolled back.</source>
+        <translation>Изменение не помогло, выполнен откат.</translation>
+    </message>
+    <message>
+        <source>The diagnosis now turns to other changes.</source>
+        <translation>Теперь диагностика рассматривает другие изменения.</translation>
+    </message>
+    <message>
+        <source>Applied on %1.</source>
+        <translation>Применено на %1.</translation>
+    </message>
+    <message>
+        <source>Checking the result…</source>
+        <translation>Проверка результата…</translation>
+    </message>
+    <message>
+        <source>The result was not checked. Diagnose again, or roll back.</source>
+        <translation>Результат не проверен. Повторите диагностику или выполните откат.</translation>
     </message>
 </context>
 <context>
@@ -3155,6 +3402,14 @@
     <message>
         <source>Or fix it manually on %1</source>
         <translation>Или исправьте вручную на %1</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Изменить…</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>Изменить %1</translation>
     </message>
 </context>
 <context>
@@ -3746,6 +4001,14 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>A fix is in progress. Wait for it to finish, or stop it first.</source>
         <translation>Выполняется исправление. Дождитесь завершения или остановите его.</translation>
+    </message>
+    <message>
+        <source>An AI assistant proposes a change.</source>
+        <translation>ИИ-ассистент предлагает изменение.</translation>
+    </message>
+    <message>
+        <source>Show the proposal</source>
+        <translation>Показать предложение</translation>
     </message>
 </context>
 <context>
@@ -4637,8 +4900,8 @@ file:    %5, line %6</source>
         <translation>Модель вызывает %1</translation>
     </message>
     <message>
-        <source>This text and the results of the read-only tool calls will be sent to %1 at %2.</source>
-        <translation>Этот текст и результаты вызовов инструментов (только чтение) получит модель %1 на %2.</translation>
+        <source>This text and the results of the tool calls will be sent to %1 at %2.</source>
+        <translation>Этот текст и результаты вызовов инструментов получит модель %1 на %2.</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -4992,6 +5255,33 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::ProposalsPanel</name>
+    <message>
+        <source>Proposed by an AI assistant</source>
+        <translation>Предложения ИИ-ассистента</translation>
+    </message>
+    <message>
+        <source>Nothing is changed until you apply it</source>
+        <translation>Ничего не изменится, пока вы не примените предложение</translation>
+    </message>
+    <message>
+        <source>Check this proposal with care: a log can mislead a model.</source>
+        <translation>Внимательно проверьте это предложение: журнал может ввести модель в заблуждение.</translation>
+    </message>
+    <message>
+        <source>The assistant&apos;s reason, %1:</source>
+        <translation>Обоснование ассистента, %1:</translation>
+    </message>
+    <message>
+        <source>Decline</source>
+        <translation>Отклонить</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Рассмотреть…</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::QuestionDialog</name>
     <message>
         <source>Cancel</source>
@@ -5175,12 +5465,12 @@ file:    %5, line %6</source>
         <translation>Заметки</translation>
     </message>
     <message>
-        <source>Part of your notes looks like a secret, and is saved and exported as “withheld”. If it is not a secret, reword it.</source>
-        <translation>Часть заметок похожа на секрет: при сохранении и экспорте она заменяется на «withheld». Если это не секрет, измените формулировку.</translation>
-    </message>
-    <message>
         <source>Your notes: who was affected, and what happens next</source>
         <translation>Ваши заметки: кого затронул сбой и что делать дальше</translation>
+    </message>
+    <message>
+        <source>Part of your notes looks like a secret, and is exported as “withheld”. The case file keeps it as typed.</source>
+        <translation>Часть заметок похожа на секрет: при экспорте она заменяется на «withheld». В файле диагностики текст хранится без изменений.</translation>
     </message>
 </context>
 <context>
@@ -5801,6 +6091,10 @@ file:    %5, line %6</source>
         <source>Cancel</source>
         <translation>Отмена</translation>
     </message>
+    <message>
+        <source>Recover from the nodes</source>
+        <translation>Восстановить с узлов</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::VerdictBanner</name>
@@ -6147,6 +6441,10 @@ file:    %5, line %6</source>
     <message>
         <source>&amp;Schedule checks…</source>
         <translation>&amp;Расписание проверок…</translation>
+    </message>
+    <message>
+        <source>C&amp;hange an object…</source>
+        <translation>&amp;Изменить объект…</translation>
     </message>
 </context>
 <context>

@@ -96,8 +96,40 @@
         <translation>Спросить свою языковую модель о диагнозе</translation>
     </message>
     <message>
-        <source>Serve read-only tools to an AI assistant over MCP</source>
-        <translation>Предоставить ИИ-ассистенту инструменты чтения по MCP</translation>
+        <source>Let an AI assistant inspect nodes and propose changes, over MCP</source>
+        <translation>Дать ИИ-ассистенту изучать узлы и предлагать изменения по MCP</translation>
+    </message>
+    <message>
+        <source>Decline what an AI assistant has proposed</source>
+        <translation>Отклонить предложение ИИ-ассистента</translation>
+    </message>
+    <message>
+        <source>specify one proposal; see gordianctl fix list</source>
+        <translation>укажите одно предложение; см. gordianctl fix list</translation>
+    </message>
+    <message>
+        <source>Proposed by an AI assistant: %1</source>
+        <translation>Предложено ИИ-ассистентом: %1</translation>
+    </message>
+    <message>
+        <source>Its reason, not verified: %1</source>
+        <translation>Его обоснование, не проверено: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not waiting for approval; see gordianctl fix list</source>
+        <translation>%1 не ожидает одобрения; см. gordianctl fix list</translation>
+    </message>
+    <message>
+        <source>Check with care: a log can mislead a model. %1</source>
+        <translation>Проверьте внимательно: журнал может ввести модель в заблуждение. %1</translation>
+    </message>
+    <message>
+        <source>There is no %1 for these nodes. Specify the nodes that the assistant works on.</source>
+        <translation>Для этих узлов нет предложения %1. Укажите узлы, с которыми работает ассистент.</translation>
+    </message>
+    <message>
+        <source>The model has proposed a change. To review it: %1</source>
+        <translation>Модель предложила изменение. Просмотреть его: %1</translation>
     </message>
     <message>
         <source>specify either nodes or --from FILE</source>
@@ -332,10 +364,6 @@
         <translation>Вывести скрипт для ручного запуска на узле; его вывод читает triage</translation>
     </message>
     <message>
-        <source>Save the case to this file, replacing any case in it</source>
-        <translation>Сохранить диагностику в этот файл, заменив прежнюю</translation>
-    </message>
-    <message>
         <source>Write HTML; - is standard output</source>
         <translation>Записать HTML; - означает стандартный вывод</translation>
     </message>
@@ -424,8 +452,8 @@
         <translation>Добавьте к команде --help, чтобы увидеть параметры и примеры. NODE имеет вид [user@]host[:port].</translation>
     </message>
     <message>
-        <source>fix takes list, plan, apply, status, resume, rollback, abandon or adopt</source>
-        <translation>укажите подкоманду fix: list, plan, apply, status, resume, rollback, abandon или adopt</translation>
+        <source>fix takes list, plan, apply, status, resume, rollback, abandon, adopt or decline</source>
+        <translation>укажите подкоманду fix: list, plan, apply, status, resume, rollback, abandon, adopt или decline</translation>
     </message>
     <message>
         <source>completion takes bash or zsh</source>
@@ -564,30 +592,6 @@
         <translation>укажите файл диагностики, отчёт или текстовые файлы</translation>
     </message>
     <message>
-        <source>Symptoms expected to clear after the fix:</source>
-        <translation>Симптомы, которые должны исчезнуть после исправления:</translation>
-    </message>
-    <message>
-        <source>Confirming evidence:</source>
-        <translation>Подтверждение:</translation>
-    </message>
-    <message>
-        <source>Supporting evidence:</source>
-        <translation>Косвенные признаки:</translation>
-    </message>
-    <message>
-        <source>Conflicting evidence:</source>
-        <translation>Противоречащие данные:</translation>
-    </message>
-    <message>
-        <source>Missing evidence: %1</source>
-        <translation>Не хватает данных: %1</translation>
-    </message>
-    <message>
-        <source>Other issues</source>
-        <translation>Другие проблемы</translation>
-    </message>
-    <message>
         <source>Not reported as a cause: no supporting evidence.</source>
         <translation>Причина отклонена: её признаков не найдено.</translation>
     </message>
@@ -606,14 +610,6 @@
     <message>
         <source>unexpected argument &quot;%1&quot; for gordianctl packs</source>
         <translation>лишний аргумент &quot;%1&quot; в команде gordianctl packs</translation>
-    </message>
-    <message>
-        <source>log lines that should stop | %1</source>
-        <translation>сообщения в логе, которые должны прекратиться | %1</translation>
-    </message>
-    <message>
-        <source>How to break the cycle: %1</source>
-        <translation>Как разорвать цикл: %1</translation>
     </message>
     <message>
         <source>built-in, %1</source>
@@ -1086,14 +1082,6 @@ Run it? (yes/no)</source>
         <translation>Об отказе сообщается, даже если уведомления отключены.</translation>
     </message>
     <message>
-        <source>Checking whether the revert helps. If it does not, it is rolled back.</source>
-        <translation>Проверяем, помог ли возврат. Если нет, он будет отменён.</translation>
-    </message>
-    <message>
-        <source>None of the targeted symptoms has cleared. Rolling back.</source>
-        <translation>Ни один из симптомов не исчез. Выполняется откат.</translation>
-    </message>
-    <message>
         <source>The revert did not help and was rolled back. That change is ruled out.</source>
         <translation>Возврат не помог и отменён. Это изменение исключено из причин.</translation>
     </message>
@@ -1152,6 +1140,138 @@ Run it? (yes/no)</source>
     <message>
         <source>Compare with this saved case instead of the last healthy check</source>
         <translation>Сравнить с этим файлом диагностики, а не с последней успешной проверкой</translation>
+    </message>
+    <message>
+        <source>To remove it: gordianctl clusters remove %1</source>
+        <translation>Чтобы удалить его: gordianctl clusters remove %1</translation>
+    </message>
+    <message>
+        <source>unfinished</source>
+        <translation>не завершено</translation>
+    </message>
+    <message>
+        <source>%1 (journal damaged)</source>
+        <translation>%1 (журнал повреждён)</translation>
+    </message>
+    <message>
+        <source>The journal of fix %1 is damaged: its plan is unreadable.</source>
+        <translation>Журнал исправления %1 повреждён: его план не читается.</translation>
+    </message>
+    <message>
+        <source>The journal of fix %1 is damaged, or ends before its first step.</source>
+        <translation>Журнал исправления %1 повреждён или обрывается до первого шага.</translation>
+    </message>
+    <message>
+        <source>The journal of fix %1 is damaged. Unreadable records: %2.</source>
+        <translation>Журнал исправления %1 повреждён. Нечитаемых записей: %2.</translation>
+    </message>
+    <message>
+        <source>The fix may be half applied. Recover the journal from its node, then resume or roll back:
+  gordianctl fix adopt NODE
+A fix for several nodes cannot be recovered: restore from %2 on each node by hand, and delete the lock beside it. Then, or if no node has that directory:
+  gordianctl fix abandon %1</source>
+        <translation>Исправление могло быть применено частично. Восстановите журнал с его узла, затем продолжите или откатите:
+  gordianctl fix adopt NODE
+Журнал исправления для нескольких узлов восстановить нельзя: вручную верните файлы из %2 на каждом узле и удалите лежащий рядом lock. После этого, а также если такого каталога нет ни на одном узле:
+  gordianctl fix abandon %1</translation>
+    </message>
+    <message>
+        <source>The fix may be half applied. Either command first completes the journal from the nodes:
+  gordianctl fix resume %1
+  gordianctl fix rollback %1</source>
+        <translation>Исправление могло быть применено частично. Любая из этих команд сначала дополнит журнал данными с узлов:
+  gordianctl fix resume %1
+  gordianctl fix rollback %1</translation>
+    </message>
+    <message>
+        <source>Completing it from the nodes.</source>
+        <translation>Он будет дополнен данными с узлов.</translation>
+    </message>
+    <message>
+        <source>The previous %1 is kept as %2.</source>
+        <translation>Прежний файл %1 сохранён как %2.</translation>
+    </message>
+    <message>
+        <source>not checked again: %1</source>
+        <translation>повторно не проверено: %1</translation>
+    </message>
+    <message>
+        <source>This is a workaround, and stays a warning until it is undone. %1</source>
+        <translation>Это обходное решение: предупреждение о нём останется, пока оно не отменено. %1</translation>
+    </message>
+    <message>
+        <source>The fix may be half applied. Recover the journal from its node, then resume or roll back:
+  gordianctl fix adopt NODE
+A fix for several nodes cannot be recovered. On each node, restore the files that %2/plan.json names from the directory backup beside it, and delete %2/../lock. Then, or if no node has that plan:
+  gordianctl fix abandon %1</source>
+        <translation>Исправление могло быть применено частично. Восстановите журнал с его узла, затем продолжите или откатите:
+  gordianctl fix adopt NODE
+Журнал исправления для нескольких узлов восстановить нельзя. На каждом узле верните файлы, перечисленные в %2/plan.json, из соседнего каталога backup и удалите %2/../lock. После этого, а также если такого плана нет ни на одном узле:
+  gordianctl fix abandon %1</translation>
+    </message>
+    <message>
+        <source>Save the case to this file; another case in it is kept beside it</source>
+        <translation>Сохранить диагностику в этот файл; прежняя сохраняется рядом</translation>
+    </message>
+    <message>
+        <source>specify what to change with --object KIND:NAME; see gordianctl change --help</source>
+        <translation>укажите, что изменить: --object KIND:NAME; см. gordianctl change --help</translation>
+    </message>
+    <message>
+        <source>Change a setting, file or object, with a preview and a rollback</source>
+        <translation>Изменить настройку, файл или объект с предпросмотром и откатом</translation>
+    </message>
+    <message>
+        <source>--object expects KIND:NAME, such as flag:--node-ip</source>
+        <translation>--object ожидает KIND:NAME, например flag:--node-ip</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the --object before it, and only once</source>
+        <translation>%1 относится к предыдущему --object и указывается один раз</translation>
+    </message>
+    <message>
+        <source>What to change (repeatable). KIND: setting, flag, file, unit, sysctl, module, mount, image, link, route, rule, apiField, apiObject</source>
+        <translation>Что изменить (можно повторять). KIND: setting, flag, file, unit, sysctl, module, mount, image, link, route, rule, apiField, apiObject</translation>
+    </message>
+    <message>
+        <source>Its node, if there are several</source>
+        <translation>Его узел, если узлов несколько</translation>
+    </message>
+    <message>
+        <source>The file or API object that has it</source>
+        <translation>Файл или объект API, в котором он находится</translation>
+    </message>
+    <message>
+        <source>set (default), remove, rename, replace, move, copy, fetch, mode, reinstall, regenerate, restart, undo, revert</source>
+        <translation>set (по умолчанию), remove, rename, replace, move, copy, fetch, mode, reinstall, regenerate, restart, undo, revert</translation>
+    </message>
+    <message>
+        <source>The new value</source>
+        <translation>Новое значение</translation>
+    </message>
+    <message>
+        <source>Read the new value from this file</source>
+        <translation>Прочитать новое значение из этого файла</translation>
+    </message>
+    <message>
+        <source>The text to replace</source>
+        <translation>Заменяемый текст</translation>
+    </message>
+    <message>
+        <source>%1 must be UTF-8 text of at most 512 KB</source>
+        <translation>%1 должен быть текстом в UTF-8 не больше 512 КБ</translation>
+    </message>
+    <message>
+        <source>--old and --do replace go together</source>
+        <translation>--old и --do replace указываются вместе</translation>
+    </message>
+    <message>
+        <source>new: %1</source>
+        <translation>новое: %1</translation>
+    </message>
+    <message>
+        <source>With a preview and a rollback%1:</source>
+        <translation>С предпросмотром и откатом%1:</translation>
     </message>
 </context>
 </TS>

@@ -1544,10 +1544,6 @@
         <translation>не начато</translation>
     </message>
     <message>
-        <source>started; no changes yet</source>
-        <translation>начато; изменений пока нет</translation>
-    </message>
-    <message>
         <source>applying</source>
         <translation>применяется</translation>
     </message>
@@ -1890,10 +1886,6 @@
     <message>
         <source>No nodes found in %1.</source>
         <translation>В %1 не найдено узлов.</translation>
-    </message>
-    <message>
-        <source>%1 is encrypted. Decrypt it first: ansible-vault view FILE &gt; hosts.ini</source>
-        <translation>Файл %1 зашифрован. Сначала расшифруйте его: ansible-vault view FILE &gt; hosts.ini</translation>
     </message>
     <message>
         <source>Invalid range in %1. Use the format [1:9] or [a:f].</source>
@@ -2961,12 +2953,12 @@
         <translation>Обычные изменения</translation>
     </message>
     <message>
-        <source>A revert is offered only for the change that most likely explains a failure.</source>
-        <translation>Возврат предлагается только для изменения, которое вероятнее всего объясняет отказ.</translation>
+        <source>Only the change that most likely explains a failure has its revert offered as a fix.</source>
+        <translation>Как исправление предлагается возврат только того изменения, которое вероятнее всего объясняет отказ.</translation>
     </message>
     <message>
-        <source>Gordian never reverts data, credentials or versions: the cluster may already depend on the new value.</source>
-        <translation>Gordian не возвращает данные, учётные данные и версии: кластер уже может зависеть от нового значения.</translation>
+        <source>Gordian offers no revert of data, credentials or versions: the cluster may already depend on the new value.</source>
+        <translation>Gordian не предлагает возврат данных, учётных данных и версий: кластер уже может зависеть от нового значения.</translation>
     </message>
     <message>
         <source>This is reverted only if it is suspected by itself, and only to the state that this node had in an earlier check.</source>
@@ -3263,6 +3255,194 @@
     <message>
         <source>Baseline: %1. Values compared: %2.</source>
         <translation>Эталон: %1. Сравнено значений: %2.</translation>
+    </message>
+    <message>
+        <source>Gordian made this change to repair a fault, which returns if it is reverted.</source>
+        <translation>Gordian внёс это изменение, чтобы устранить сбой. После отката сбой вернётся.</translation>
+    </message>
+    <message>
+        <source>Made by</source>
+        <translation>Кто внёс</translation>
+    </message>
+    <message>
+        <source>Gordian, with the fix %1 (run %2)</source>
+        <translation>Gordian, исправлением %1 (запуск %2)</translation>
+    </message>
+    <message>
+        <source>made by Gordian&apos;s fix %1</source>
+        <translation>внесено исправлением Gordian %1</translation>
+    </message>
+    <message>
+        <source>passed a healthy check</source>
+        <translation>с ним проверка прошла успешно</translation>
+    </message>
+    <message>
+        <source>This file could set the address or the account of the node, and was not read. Correct it, specify the node directly, or use the output of ansible-inventory --list, which can decrypt a vault.</source>
+        <translation>Этот файл может задавать адрес или учётную запись узла, но не был прочитан. Исправьте его, укажите узел напрямую или используйте вывод команды ansible-inventory --list: она умеет расшифровывать vault.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted; any connection settings in it are not applied</source>
+        <translation>%1 зашифрован; параметры подключения из него не применяются</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted, so its hosts are not contacted</source>
+        <translation>%1 зашифрован, поэтому подключение к его хостам не выполняется</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid YAML mapping, so its hosts are not contacted</source>
+        <translation>%1 не является корректным словарём YAML, поэтому подключение к его хостам не выполняется</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, so its hosts are not contacted</source>
+        <translation>%1 не удаётся прочитать, поэтому подключение к его хостам не выполняется</translation>
+    </message>
+    <message>
+        <source>%1 is too large, so its hosts are not contacted</source>
+        <translation>%1 слишком велик, поэтому подключение к его хостам не выполняется</translation>
+    </message>
+    <message>
+        <source>%1 is behind a symlink, so its hosts are not contacted</source>
+        <translation>%1 доступен через симлинк, поэтому подключение к его хостам не выполняется</translation>
+    </message>
+    <message>
+        <source>The file of cluster %2 is damaged. Its nodes, schedule and intact checks are used, and the file is kept under another name before it is changed.</source>
+        <translation>Файл кластера %2 повреждён. Используются его узлы, расписание и уцелевшие проверки; перед изменением файл сохраняется под другим именем.</translation>
+    </message>
+    <message>
+        <source>Pings are blocked, but connections work</source>
+        <translation>Ping заблокирован, но соединения работают</translation>
+    </message>
+    <message>
+        <source>The name is overridden with a working address</source>
+        <translation>Имя переопределено на работающий адрес</translation>
+    </message>
+    <message>
+        <source>audit log entries (%1)</source>
+        <translation>записи журнала аудита (%1)</translation>
+    </message>
+    <message>
+        <source>the title, notes and baseline</source>
+        <translation>название, заметки и эталон</translation>
+    </message>
+    <message>
+        <source>The case file was damaged, and data may be missing</source>
+        <translation>Файл диагностики был повреждён, часть данных может отсутствовать</translation>
+    </message>
+    <message>
+        <source>The case file was damaged. Lost: %1</source>
+        <translation>Файл диагностики был повреждён. Потеряно: %1</translation>
+    </message>
+    <message>
+        <source>Damaged record</source>
+        <translation>Запись повреждена</translation>
+    </message>
+    <message>
+        <source>The result of this check is lost</source>
+        <translation>Результат этой проверки потерян</translation>
+    </message>
+    <message>
+        <source>The diagnosis is incomplete: no pods were read</source>
+        <translation>Диагностика неполная: поды не были прочитаны</translation>
+    </message>
+    <message>
+        <source>The diagnosis is incomplete: some objects were not checked</source>
+        <translation>Диагностика неполная: часть объектов не проверена</translation>
+    </message>
+    <message>
+        <source>No pod is failing, but some Services have no pods</source>
+        <translation>Сбоев подов нет, но у некоторых Service нет подов</translation>
+    </message>
+    <message>
+        <source>Resolve the error and try again, or diagnose the nodes over SSH.</source>
+        <translation>Устраните ошибку и повторите попытку или выполните диагностику узлов по SSH.</translation>
+    </message>
+    <message>
+        <source>Worked around, not repaired</source>
+        <translation>Применено обходное решение, сбой не устранён</translation>
+    </message>
+    <message>
+        <source>No pods were read</source>
+        <translation>Поды не были прочитаны</translation>
+    </message>
+    <message>
+        <source>the reply was not a list of objects</source>
+        <translation>ответ не является списком объектов</translation>
+    </message>
+    <message>
+        <source>Objects that were not checked: %1</source>
+        <translation>Непроверенные объекты: %1</translation>
+    </message>
+    <message>
+        <source>Not checked: workloads, Services, Ingresses, Gateways, custom resources, most other API objects, and the settings and traffic of applications</source>
+        <translation>Не проверялись: рабочие нагрузки, Service, Ingress, Gateway, пользовательские ресурсы, большинство других объектов API, настройки и трафик приложений</translation>
+    </message>
+    <message>
+        <source>Not checked: Ingresses, Gateways, custom resources, and the settings and traffic of applications</source>
+        <translation>Не проверялись: Ingress, Gateway, пользовательские ресурсы, настройки и трафик приложений</translation>
+    </message>
+    <message>
+        <source>No pods were found for these Services: %1</source>
+        <translation>Не найдены поды для этих Service: %1</translation>
+    </message>
+    <message>
+        <source>Cluster DNS is bypassed by the dnsPolicy of %1</source>
+        <translation>Из-за dnsPolicy DNS кластера не используется в %1</translation>
+    </message>
+    <message>
+        <source>These names are common words and were not replaced: %1.</source>
+        <translation>Эти имена — обычные слова, поэтому не заменены: %1.</translation>
+    </message>
+    <message>
+        <source>Anonymization changed the diagnosis. Review the report before sharing it.</source>
+        <translation>Анонимизация изменила диагноз. Проверьте отчёт, прежде чем делиться им.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted. Use the output of ansible-inventory --list instead.</source>
+        <translation>Файл %1 зашифрован. Используйте вместо него вывод ansible-inventory --list.</translation>
+    </message>
+    <message>
+        <source>started; no changes recorded</source>
+        <translation>начато; изменения не записаны</translation>
+    </message>
+    <message>
+        <source>Missing evidence</source>
+        <translation>Не хватает данных</translation>
+    </message>
+    <message>
+        <source>Fix, if confirmed</source>
+        <translation>Исправление, если подтвердится</translation>
+    </message>
+    <message>
+        <source>Log lines expected to stop after the fix</source>
+        <translation>Сообщения в логе, которые должны прекратиться после исправления</translation>
+    </message>
+    <message>
+        <source>Gordian diagnoses again after the change, and rolls it back unless it helps.</source>
+        <translation>После изменения Gordian повторит диагностику и откатит его, если оно не поможет.</translation>
+    </message>
+    <message>
+        <source>Gordian diagnoses again after the change, and rolls it back if it only makes things worse.</source>
+        <translation>После изменения Gordian повторит диагностику и откатит его, если станет только хуже.</translation>
+    </message>
+    <message>
+        <source>The change is kept.</source>
+        <translation>Изменение сохранено.</translation>
+    </message>
+    <message>
+        <source>The change has helped and is kept, but something still fails.</source>
+        <translation>Изменение помогло и сохранено, но часть сбоев осталась.</translation>
+    </message>
+    <message>
+        <source>The change is kept, but no failure has cleared.</source>
+        <translation>Изменение сохранено, но ни один сбой не исчез.</translation>
+    </message>
+    <message>
+        <source>The change has not helped. Rolling back.</source>
+        <translation>Изменение не помогло. Выполняется откат.</translation>
+    </message>
+    <message>
+        <source>Something new fails since the change. Rolling back.</source>
+        <translation>После изменения появился новый сбой. Выполняется откат.</translation>
     </message>
 </context>
 </TS>

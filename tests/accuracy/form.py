@@ -5,7 +5,9 @@ import re
 
 HEADLINE_LIMIT = 120
 COMMON_WORDS = {"missing", "invalid", "not", "running", "present", "yaml", "conf", "toml", "crt", "daemonset", "deployment", "kube-system"}
-# An uppercase word on its own, outside single quotes, that is no variable, chain, column or signal.
+# Text in single quotes, and the two operands of iptables' --tcp-flags.
+LITERAL = re.compile(r"'[^']*'|--tcp-flags(?: (?:(?:SYN|ACK|FIN|RST|URG|PSH),?)+){2}")
+# An uppercase word on its own, outside a literal, that is no variable, chain, column or signal.
 PLACEHOLDER = re.compile(r"(?<![\w$={,-])(?<!-[AIDCSLPj] )(?<!-o )(?<!<<)(?!(?:EOF|INPUT|FORWARD)\b)[A-Z][A-Z_]{2,}(?![\w=,-]|:\.)")
 
 
@@ -39,9 +41,10 @@ def evidence_names_objects(report):
 
 
 def offers_fix(report):
-    """None unless it is a live case with a stated cause."""
+    """What the first cause offers. None unless it is a live case with a stated cause."""
     first = next(iter(report["causes"]), {})
-    return "fix" in first if is_live(report) and first.get("confidence", "possible") != "possible" else None
+    offer = "fix offered" if "fix" in first else "editor" if "editor" in first else "manual steps"
+    return offer if is_live(report) and first.get("confidence", "possible") != "possible" else None
 
 
 def defects(report):
@@ -54,5 +57,5 @@ def defects(report):
         if cause["confidence"] == "confirmed" and not quotes_node(cause):
             yield f"{cause['id']} is confirmed without a line from a node"
         for step in cause["steps"]:
-            if gap := PLACEHOLDER.search(re.sub(r"'[^']*'", "", step.get("command", ""))):
+            if gap := PLACEHOLDER.search(LITERAL.sub("", step.get("command", ""))):
                 yield f"a command of {cause['id']} has the placeholder {gap[0]}"

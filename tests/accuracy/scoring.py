@@ -65,7 +65,7 @@ class Score:
     statements: list
     headline: str
     defects: list = ()    # see form.py
-    offers_fix: bool = None
+    offers_fix: str = None
     names_objects: list = ()    # for each confirmed cause
 
     def wrong_confirmed(self):

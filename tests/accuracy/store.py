@@ -17,6 +17,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 CORPUS = HERE / "corpus"
 KNOWN_MISSES = HERE / "known-misses.tsv"
 FIRST_ATTEMPTS = HERE / "first-attempts.tsv"
+FIRST_USE = HERE / "first-use.tsv"
 PREFLIGHT_FIRST_ATTEMPTS = HERE / "preflight-first-attempts.tsv"
 
 

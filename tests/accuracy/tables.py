@@ -9,6 +9,7 @@ from .scoring import HEALTHY_OUTCOMES, OUTCOMES
 
 BLOCK = re.compile(r"(<!-- accuracy: (\S+) -->\n).*?(<!-- end -->)", re.S)
 CHANGES = ("reboot", "upgrade")
+FIRST_USE_COUNTS = ("incidents", "confirmed", "likely", "some of the causes", "symptom only", "unknown", "wrong", "repaired")
 
 
 def table(heads, rows, alignment="---:"):
@@ -44,9 +45,9 @@ def by_confidence(results):
 
 
 def offers(results):
-    fixes = [("Live, with a stated cause", "fix offered" if score.offers_fix else "manual steps") for _, score in results if score.offers_fix is not None]
+    fixes = [("Live, with a stated cause", score.offers_fix) for _, score in results if score.offers_fix is not None]
     quotes = [("Live, confirmed", "names the object" if each else "does not") for _, score in results for each in score.names_objects]
-    return "\n".join([counted("Cases", ["fix offered", "manual steps"], fixes), counted("Evidence of causes", ["names the object", "does not"], quotes)])
+    return "\n".join([counted("Cases", ["fix offered", "editor", "manual steps"], fixes), counted("Evidence of causes", ["names the object", "does not"], quotes)])
 
 
 def is_network(attempt):
@@ -59,8 +60,18 @@ def area_of(attempt):
     return "Pod network, Calico" if "Calico" in attempt["group"] else "Pod network, static overlay"
 
 
+def first_use_totals(sources: list[dict[str, str]]) -> dict[str, int]:
+    return {column: sum(int(each[column]) for each in sources) for column in FIRST_USE_COUNTS}
+
+
+def first_use(sources: list[dict[str, str]]) -> str:
+    rows = [[each["source"], *(each[column] for column in FIRST_USE_COUNTS)] for each in sources]
+    return table(["Source", *map(str.capitalize, FIRST_USE_COUNTS)], [*rows, ["Total", *first_use_totals(sources).values()]])
+
+
 def first_attempts(attempts):
-    return counted("Faults", OUTCOMES, [(area, each["outcome"]) for each in attempts for area in (area_of(each), "Total")])
+    title = f"Faults, with Gordian {attempts[0]['gordian']} to {attempts[-1]['gordian']}"
+    return counted(title, OUTCOMES, [(area, each["outcome"]) for each in attempts for area in (area_of(each), "Total")])
 
 
 def found(attempts):
@@ -78,20 +89,21 @@ def preflight(sets):
                  [[name, *(blocked(group, change) for change in CHANGES)] for name, group in groups.items()])
 
 
-def overview(attempts, sets):
-    """The total beside the latest set, because later sets are harder. Both files are in the order of their runs."""
+def last_sets(attempts, sets):
+    """The totals hide that later sets are harder. Both files are in the order of their runs."""
     rows = []
     for title, wanted in (("control plane, node or workload", False), ("pod network", True)):
         part = [each for each in attempts if is_network(each) == wanted]
-        rows.append([f"Names the root cause of a {title} fault", found(part), found([each for each in part if each["round"] == part[-1]["round"]])])
-    rows += [[f"Blocks an unsafe {change}", blocked(sets, change), blocked(sets[-1:], change)] for change in CHANGES]
-    return table(["At the first attempt, Gordian", "All tests", "Latest set"], rows)
+        rows.append([f"Named the root cause of a {title} fault", found([each for each in part if each["round"] == part[-1]["round"]])])
+    rows += [[f"Blocked an unsafe {change}", blocked(sets[-1:], change)] for change in CHANGES]
+    return table(["In the last set of each kind, Gordian", "Result"], rows)
 
 
 def recorded_blocks():
     """The tables that need no replay, by the name of their block."""
     attempts, sets = store.read_table(store.FIRST_ATTEMPTS), store.read_table(store.PREFLIGHT_FIRST_ATTEMPTS)
-    return {"overview": overview(attempts, sets), "first-attempts": first_attempts(attempts), "preflight": preflight(sets)}
+    return {"first-use": first_use(store.read_table(store.FIRST_USE)), "first-attempts": first_attempts(attempts),
+            "preflight": preflight(sets), "last-sets": last_sets(attempts, sets)}
 
 
 def regenerated(document, blocks):

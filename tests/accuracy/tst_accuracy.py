@@ -68,8 +68,14 @@ class Scoring(unittest.TestCase):
         self.expect([], ("healthy", report(situation="healthy")), ("false alarm", report()), ("wrong", report(cause("Swap is on"))))
 
 
-@unittest.skipIf(os.geteuid(), "the lab needs root")
 class LabCommands(unittest.TestCase):
+    def setUp(self):
+        if os.geteuid():
+            self.assertFalse(os.environ.get("GORDIAN_NO_SKIPS"), "the lab needs root")
+            # installer/test lists the lines that begin like Qt Test's skips.
+            print("\nSKIP   : tst_accuracy LabCommands: the lab needs root", flush=True)
+            self.skipTest("the lab needs root")
+
     def test_bad_input_is_explained_and_deletes_nothing(self):
         rows = [("down", "--purge", "..", "no node"), ("down", "--purge", "", "no node"), ("snapshot", "save", "cp1 is not running"),
                 ("snapshot", "other", "save | restore"), ("fault", "--undo", "no fault"), ("fault", "README.md", "no fault"),
@@ -102,12 +108,21 @@ class Records(unittest.TestCase):
         self.assertEqual([each[2] for each in tables.BLOCK.finditer(readme)], ["incidents"])
 
     def test_the_totals_count_every_first_attempt(self):
-        attempts = [{"round": name, "group": "Lab", "outcome": outcome} for name, outcome in [
-            ("engine-1", "wrong"), ("network-1", "root cause"), ("network-1", "root cause"), ("network-2", "unknown"), ("network-2", "root cause")]]
-        sets = [{"reboot traps": "10", "reboot blockers": blockers, "upgrade traps": "5", "upgrade blockers": "1"} for blockers in "90"]
-        self.assertEqual([line.split(" | ", 1)[1] for line in tables.overview(attempts, sets).splitlines()[2:]],
-                         ["0 of 1 (0%) | 0 of 1 (0%) |", "3 of 4 (75%) | 1 of 2 (50%) |", "9 of 20 (45%) | 0 of 10 (0%) |", "2 of 10 (20%) | 1 of 5 (20%) |"])
-        self.assertIn("| Total | 5 | 3 (60%) |", tables.first_attempts(attempts))
+        attempts = [{"round": name, "gordian": f"1.{minor}.0", "group": "Lab", "outcome": outcome} for minor, (name, outcome) in enumerate([
+            ("engine-1", "wrong"), ("network-1", "root cause"), ("network-1", "root cause"), ("network-2", "unknown"), ("network-2", "root cause")])]
+        sets = [{"kind": kind, "reboot traps": "10", "reboot blockers": blockers, "upgrade traps": "5", "upgrade blockers": "1"}
+                for kind, blockers in (("common", "9"), ("new", "0"))]
+        self.assertEqual([line.split(" | ", 1)[1] for line in tables.last_sets(attempts, sets).splitlines()[2:]],
+                         ["0 of 1 (0%) |", "1 of 2 (50%) |", "0 of 10 (0%) |", "1 of 5 (20%) |"])
+        self.assertIn("| Total | 9 of 20 (45%) | 2 of 10 (20%) |", tables.preflight(sets))
+        for part in ("Gordian 1.0.0 to 1.4.0", "workloads | 1 | 0 (0%) |", "overlay | 4 | 3 (75%) |", "| Total | 5 | 3 (60%) |"):
+            self.assertIn(part, tables.first_attempts(attempts))
+
+    def test_each_incident_at_first_use_has_one_outcome(self):
+        for source in store.read_table(store.FIRST_USE):
+            incidents, *outcomes, repaired = (int(source[column]) for column in tables.FIRST_USE_COUNTS)
+            self.assertEqual(sum(outcomes), incidents)
+            self.assertLessEqual(repaired, incidents)
 
     def test_every_fault_has_a_usable_ground_truth(self):
         for fault in all_faults():

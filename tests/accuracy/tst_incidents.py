@@ -85,7 +85,13 @@ class Results(unittest.TestCase):
     def test_a_fix_outside_the_cluster_is_not_expected(self):
         down = results.Result("node-down", "1", "-", "root cause", "0", "no", "no", "yes")
         self.assertEqual(down.misses(BY_NAME["node-down"]), [])
-        self.assertIn("| **Healthy again** | - | 1 of 1 | 1 of 1 |", results.totals(KINDS, {each.incident: each for each in (down, FIXED)}))
+        self.assertIn("| **Repaired** | - | 1 of 1 | 1 of 1 |", results.totals(KINDS, {each.incident: each for each in (down, FIXED)}))
+
+    def test_a_workaround_is_not_counted_as_a_repair(self):
+        bypassed = dataclasses.replace(FIXED, workaround="yes")
+        figures = results.figures(KINDS, {bypassed.incident: bypassed}, (1, 2))
+        self.assertEqual([figures["**Repaired**"], figures["Working again through a workaround"]], ["0 of 1", "1 of 1"])
+        self.assertEqual(results.status_of(bypassed, BY_NAME[FIXED.incident], {FIXED.incident: FIXED}), "FAIL")
 
     def test_results_survive_the_file(self):
         with tempfile.TemporaryDirectory() as directory:

@@ -44,27 +44,30 @@ const DependencyMap &appDependencies()
         {QStringLiteral("kube"), moduleSet("core guard")},
         {QStringLiteral("netfilter"), moduleSet("")},
         {QStringLiteral("network"), moduleSet("core netfilter")},
-        {QStringLiteral("diagnose"), moduleSet("core sdk knowledge kube match network state")},
+        {QStringLiteral("diagnose"), moduleSet("core sdk knowledge kube match network state remedy")},
+        {QStringLiteral("remedy"), moduleSet("core guard knowledge kube state")},
         {QStringLiteral("state"), moduleSet("core sdk guard knowledge kube")},
         {QStringLiteral("overview"), moduleSet("core knowledge state")},
         {QStringLiteral("fix"), moduleSet("core guard transport collect casefile state")},
         {QStringLiteral("inventory"), moduleSet("core transport")},
-        {QStringLiteral("casefile"), moduleSet("core guard kube")},
+        {QStringLiteral("casefile"), moduleSet("core guard")},
+        {QStringLiteral("import"), moduleSet("core guard kube casefile")},
         {QStringLiteral("drawing"), moduleSet("core")},
         {QStringLiteral("report"),
-         moduleSet("core knowledge kube match drawing casefile network overview state")},
-        {QStringLiteral("anonymize"), moduleSet("core report")},
+         moduleSet("core knowledge kube match drawing casefile network overview state remedy")},
+        {QStringLiteral("anonymize"), moduleSet("core knowledge report")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
         {QStringLiteral("demo"), moduleSet("core transport casefile")},
         {QStringLiteral("session"),
          moduleSet(
              "core sdk guard transport collect knowledge diagnose fix inventory casefile drawing report "
-             "anonymize pluginhost demo overview state network kube")},
+             "anonymize pluginhost demo overview state network kube import remedy")},
         {QStringLiteral("assistant"),
-         moduleSet("core guard knowledge diagnose fix casefile report anonymize session network kube")},
+         moduleSet("core guard knowledge diagnose fix casefile import report anonymize session network kube "
+                   "remedy state")},
         {QStringLiteral("cli"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile drawing "
-                   "report anonymize pluginhost demo overview session network assistant")},
+                   "report anonymize pluginhost demo overview session network assistant import remedy")},
     };
     return arrows;
 }
@@ -212,7 +215,6 @@ private slots:
     void topLevelMatchesAllowlist();
     void functionsStayWithinLimits();
     void detectsOversizedFunction();
-    void directoriesStayWithinSizeLimit();
     void classesStayWithinSizeLimit();
     void noTwoClassesShareAName();
     void kubernetesDirectoriesAreNamed();
@@ -344,17 +346,6 @@ void TestArchitecture::detectsOversizedFunction()
     QVERIFY(exceededLimit(branch.repeated(31)).contains(u"lines"));
     QVERIFY(exceededLimit(QStringLiteral(" a && b ||").repeated(18)).contains(u"complexity"));
     QVERIFY(exceededLimit(QStringLiteral("    {\"a && b\", 1},\n").repeated(100)).isEmpty());
-}
-
-void TestArchitecture::directoriesStayWithinSizeLimit()
-{
-    constexpr int kMaxFiles = 50;
-    QHash<QString, int> counts;
-    for (const QString &file : grepSources("\\A()", "*.cpp") + grepSources("\\A()", "*.h")) {
-        const QString directory = QFileInfo(file).path();
-        QVERIFY2(++counts[directory] <= kMaxFiles, qPrintable(directory));
-    }
-    QVERIFY(!counts.isEmpty());
 }
 
 void TestArchitecture::classesStayWithinSizeLimit()

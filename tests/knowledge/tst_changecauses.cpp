@@ -59,7 +59,7 @@ private slots:
         const CauseVerdict &cause = diagnosis.causes.first();
         QCOMPARE(cause.confidence, Confidence::Likely);
         QCOMPARE(cause.fault.expected + u' ' + cause.fault.actual, u"10 99");
-        QCOMPARE(cause.fixes.value(0).actions.value(0).changes.value(0).path, {u"fanSpeedLimit"_s});
+        QCOMPARE(cause.fixes.value(0).actions.value(1).changes.value(0).path, {u"fanSpeedLimit"_s});
     }
 
     void withoutAnEarlierValueTheFixAsksForOne()
@@ -72,7 +72,7 @@ private slots:
         const Diagnosis diagnosis = diagnose(checked);
         QCOMPARE(blamed(diagnosis), {u"fanSpeedLimit"_s});
         const Fix fix = diagnosis.causes.first().fixes.value(0);
-        QCOMPARE(fix.id, u"set-kubelet-setting");
+        QCOMPARE(fix.id, u"set-fanspeedlimit");
         QCOMPARE(fix.options.value(0).value, QString());
     }
 
@@ -262,7 +262,7 @@ private slots:
         QCOMPARE(blamed(diagnosis),
                  isBlamed ? QStringList{u"spec.template.spec.containers[web].image"_s} : QStringList());
         const Fix fix = diagnosis.causes.value(0).fixes.value(0);
-        QCOMPARE(fix.actions.value(0).changes.value(0).to, isBlamed ? R"("web:1")" : "");
+        QCOMPARE(fix.actions.value(1).changes.value(0).to, isBlamed ? R"("web:1")" : "");
     }
 
     void logsHaveEarlierValues()

@@ -5,6 +5,7 @@
 // nothing without data.
 
 #include "diagnose/diagnose.h"
+#include "knowledge/quotations.h"
 #include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
@@ -164,6 +165,7 @@ void TestChecks::evaluates_data()
     QTest::addColumn<QString>("health");
     QTest::addColumn<Case>("inspected");
     const QMap<QString, QString> files = checkFiles();
+    QVERIFY2(!files.isEmpty(), "no fixture was found");
     for (auto file = files.cbegin(); file != files.cend(); ++file) {
         const auto fixtures = readCheckFixtures(*file);
         QVERIFY2(fixtures.has_value(), fixtures ? "" : qPrintable(fixtures.error().detail));
@@ -172,9 +174,6 @@ void TestChecks::evaluates_data()
             QTest::newRow(qPrintable(row)) << file.key() << each.health << each.inspected;
         }
     }
-    if (!QTest::currentDataTag() && withoutFixtures().size() == m_plugins.knowledge().checks().size()) {
-        QTest::newRow("none yet") << QString() << QString() << Case();
-    }
 }
 
 void TestChecks::evaluates()
@@ -182,14 +181,12 @@ void TestChecks::evaluates()
     QFETCH(QString, check);
     QFETCH(QString, health);
     QFETCH(Case, inspected);
-    if (check.isEmpty()) {
-        QSKIP("no check has fixtures yet");
-    }
     for (const Artifact &artifact : std::as_const(inspected.artifacts)) {
         QVERIFY2(artifact.probe == unsortedText() || m_plugins.knowledge().probe(artifact.probe),
                  qPrintable(artifact.probe));
     }
     Diagnosis found = m_diagnostician->diagnose(inspected);
+    QCOMPARE(mislabeledLines(inspected, found, m_plugins.knowledge()).join(u'\n'), QString());
     for (const PreflightItem &item : found.preflight.value_or(Preflight()).items) {
         found.findings.append(item.finding);
     }

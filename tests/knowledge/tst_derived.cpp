@@ -4,8 +4,8 @@
 // Derives faults that no pack covers from evidence alone: each file in tests/data/derived is named after the
 // expected cause. Also tests the next steps suggested when the evidence is inconclusive.
 
-#include "casefile/casestore.h"
 #include "diagnose/diagnose.h"
+#include "import/pastedtext.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

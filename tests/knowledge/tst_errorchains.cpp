@@ -3,8 +3,9 @@
 
 // How pasted errors are read: in any log format, link by link, and in their order.
 
-#include "casefile/filetexts.h"
 #include "diagnose/diagnose.h"
+#include "import/filetexts.h"
+#include "import/pastedtext.h"
 #include "match/errorchain.h"
 #include "pluginhost/pluginhost.h"
 #include "report/summary/narrative.h"

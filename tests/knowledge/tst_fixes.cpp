@@ -9,6 +9,7 @@
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "fix/answers.h"
+#include "fix/edit/namededit.h"
 #include "fix/edit/textedit.h"
 #include "match/matcher.h"
 #include "overview/overview.h"
@@ -135,6 +136,9 @@ private slots:
     void isOffered();
     void isOfferedForVariant_data();
     void isOfferedForVariant();
+    void aDifferenceIsReverted_data();
+    void aDifferenceIsReverted();
+    void aPackCanRevertInItsOwnWay();
     void clearsWhatItsProofShows();
     void everyCauseHasAnObject();
     void anObjectGetsTheFixForItsKind_data();
@@ -151,7 +155,7 @@ private slots:
 private:
     static Fix fixForObject(const QByteArray &object);
     void offersOf(const QString &cause, const QString &form, const QString &fix, QVector<Fix> *offers) const;
-    void revertsOf(const QString &cause, const QString &fix, QVector<Fix> *offers) const;
+    void revertsOf(const QString &cause, QVector<Fix> *offers, const QString &ownFixes = {}) const;
 
     PluginHost m_plugins;
     mutable std::map<QString, PluginHost> m_failingReaders; ///< by the text of their pack
@@ -199,7 +203,7 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
 }
 
 /// A pack makes the readers of the changed item fail.
-void TestFixes::revertsOf(const QString &cause, const QString &fix, QVector<Fix> *offers) const
+void TestFixes::revertsOf(const QString &cause, QVector<Fix> *offers, const QString &ownFixes) const
 {
     const StateItem &item = *findBy(m_plugins.knowledge().state(), cause.section(u'.', 1), &StateItem::id);
     auto [before, after] = casesAround(cause, item.kind == ObjectKind::File);
@@ -211,7 +215,8 @@ void TestFixes::revertsOf(const QString &cause, const QString &fix, QVector<Fix>
             QStringLiteral(
                 "checks:\n  site.%1: {component: %1, title: A, state: true, otherwise: {healthy: C},\n"
                 "    outcomes: [{if: host.kernel exists, failed: B}]}\n")
-                .arg(reader);
+                .arg(reader)
+            + ownFixes;
         PluginHost &plugins = m_failingReaders[checks];
         if (plugins.knowledge().checks().isEmpty()) {
             const QTemporaryDir directory;
@@ -222,7 +227,7 @@ void TestFixes::revertsOf(const QString &cause, const QString &fix, QVector<Fix>
         for (const CauseVerdict &verdict :
              DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(after).causes) {
             std::ranges::copy_if(verdict.fixes, std::back_inserter(*offers),
-                                 [&](const Fix &each) { return each.id == fix; });
+                                 [&](const Fix &each) { return !each.reverts.isEmpty(); });
         }
     }
 }
@@ -234,11 +239,7 @@ void TestFixes::isOffered()
     QVector<Fix> offers;
     for (const QString &cause : rule.causes) {
         const qsizetype before = offers.size();
-        if (cause.contains(u'.') && !cause.startsWith(u"derived.")) {
-            revertsOf(cause, rule.fix.id, &offers);
-        } else {
-            offersOf(cause, QStringLiteral("sick*.case"), rule.fix.id, &offers);
-        }
+        offersOf(cause, QStringLiteral("sick*.case"), rule.fix.id, &offers);
         QVERIFY2(offers.size() > before, qPrintable(cause + QStringLiteral(": in none of its fixtures")));
     }
     for (const Fix &open : std::as_const(offers)) {
@@ -251,6 +252,60 @@ void TestFixes::isOffered()
                      qPrintable(action.unit));
         }
     }
+}
+
+void TestFixes::aDifferenceIsReverted_data()
+{
+    QTest::addColumn<QString>("cause");
+    const auto rows = [](const char *directions, const char *items) {
+        for (const QByteArray &direction : QByteArray(directions).split(' ')) {
+            for (const QByteArray &item : QByteArray(items).split(' ')) {
+                const QByteArray cause = direction + '.' + item;
+                QTest::newRow(cause.constData()) << QString::fromUtf8(cause);
+            }
+        }
+    };
+    rows("changed added removed",
+         "kubelet-config kubelet-flags kubelet-unit runtime-files runtime-unit cni-files manifests "
+         "distribution-files");
+    rows("changed removed", "name-files");
+    rows("changed",
+         "kube-proxy-config coredns-config kubeconfig-servers sysctl tuning mtu services deployments "
+         "daemon-sets stateful-sets");
+    rows("added removed", "routes iptables-rules");
+    rows("added", "nftables-rules");
+}
+
+void TestFixes::aDifferenceIsReverted()
+{
+    QFETCH(const QString, cause);
+    QVector<Fix> offers;
+    revertsOf(cause, &offers);
+    QVERIFY(!offers.isEmpty());
+    for (const Fix &offer : std::as_const(offers)) {
+        verifyFilledIn(offer);
+        QCOMPARE(offer.changes.first().source, ValueSource::Baseline);
+    }
+}
+
+void TestFixes::aPackCanRevertInItsOwnWay()
+{
+    QVector<Fix> offers;
+    revertsOf(QStringLiteral("changed.kubelet-config"), &offers, QStringLiteral(R"(
+fixes:
+  site-revert:
+    causes: [changed.kubelet-config]
+    title: A
+    effect: B
+    risk: moderate
+    paths: ['{path.kubelet-config}']
+    actions: [{text: C, edit: '{object.file}', revert: true}, restart-kubelet]
+    verify: kubelet-answers
+)"));
+    QCOMPARE(offers.value(0).id, u"site-revert");
+    const Action edit = offers.first().actions.first();
+    QCOMPARE(edit.text.in({}), u"C");
+    QCOMPARE(edited("maxPods: 99\n", TextFormat::Yaml, edit.changes).value(), "maxPods: 110\n");
 }
 
 void TestFixes::everyCauseHasAnObject()
@@ -295,29 +350,33 @@ void TestFixes::anObjectGetsTheFixForItsKind_data()
 {
     QTest::addColumn<QByteArray>("object");
     QTest::addColumn<QString>("fix");
-    QTest::addColumn<QString>("secondTarget");
+    QTest::addColumn<QString>("lastTarget");
     QSet<QString> covered;
-    const auto row = [&covered](const char *object, const char *fix = "", const char *secondTarget = "") {
-        QTest::newRow(object) << QByteArray(object) << fix << secondTarget;
+    const auto row = [&covered](const char *object, const char *fix = "", const char *lastTarget = "") {
+        QTest::newRow(object) << QByteArray(object) << fix << lastTarget;
         covered.insert(QLatin1String(fix));
     };
-    row("{sysctl: vm.max_map_count, expected: '262144'}", "set-sysctl",
+    row("{sysctl: vm.max_map_count, expected: '262144'}", "set-vm-max-map-count",
         "/etc/sysctl.d/zz-gordian-vm.max_map_count.conf");
-    row("{module: overlay, expected: present}", "load-module", "/etc/modules-load.d/gordian-overlay.conf");
-    row("{unit: iscsid, expected: running}", "start-unit", "iscsid");
-    row("{flag: --snapshot-count, in: /etc/kubernetes/manifests/etcd.yaml}", "set-static-pod-flag");
-    row("{setting: maxPods, in: /var/lib/kubelet/config.yaml}", "set-kubelet-setting", "kubelet");
+    row("{module: overlay, expected: present}", "set-overlay", "/etc/modules-load.d/gordian-overlay.conf");
+    row("{unit: iscsid, expected: running}", "set-iscsid", "iscsid");
+    row("{flag: --snapshot-count, in: /etc/kubernetes/manifests/etcd.yaml}", "set-snapshot-count",
+        "/etc/kubernetes/manifests/etcd.yaml");
+    row("{setting: maxPods, in: /var/lib/kubelet/config.yaml}", "set-maxpods", "kubelet");
     row("{setting: snapshotter, in: /etc/containerd/config.toml, actual: 'snapshotter = zfs'}",
-        "set-containerd-setting", "containerd");
-    row("{setting: snapshotter, in: /etc/rancher/k3s/config.yaml}", "set-rancher-setting", "k3s");
+        "set-v1-cri-containerd-snapshotter", "kubelet");
+    row("{setting: snapshotter, in: /etc/rancher/k3s/config.yaml}", "set-snapshotter", "k3s");
     row("{setting: mode, in: /api/v1/namespaces/kube-system/configmaps/kube-proxy, actual: 'mode: ipsv'}",
-        "set-kube-proxy-setting");
-    row("{apiField: spec.replicas, in: Deployment kube-system/coredns, expected: '2'}", "set-api-field");
-    row("{file: /var/lib/kubelet/config.yaml, actual: missing}", "regenerate-kubelet-config", "kubelet");
-    row("{mount: /etc/kubernetes/audit.yaml, in: kube-apiserver, expected: present}", "mount-apiserver-file");
+        "set-mode");
+    row("{apiField: spec.replicas, in: Deployment kube-system/coredns, expected: '2'}", "set-spec-replicas");
+    row("{file: /var/lib/kubelet/config.yaml, actual: missing}", "regenerate-config-yaml", "kubelet");
+    row("{mount: /etc/kubernetes/audit.yaml, in: kube-apiserver, expected: present}", "mount-apiserver-file",
+        "/etc/kubernetes/manifests/kube-apiserver.yaml");
     row("{route: 10.1.0.0/16 via 192.0.2.9}", "remove-route");
 
     row("{flag: --data-dir, in: /etc/kubernetes/manifests/etcd.yaml}");
+    row("{file: /etc/kubernetes/manifests/etcd.yaml, actual: missing}");
+    row("{file: /var/lib/kubelet/config.yaml, actual: invalid}");
     row("{mount: /etc/shadow, in: kube-apiserver, expected: present}");
     row("{route: default via 192.0.2.9}");
     row("{sysctl: vm.max_map_count, actual: '1'}");
@@ -325,7 +384,7 @@ void TestFixes::anObjectGetsTheFixForItsKind_data()
     row("{unit: 'a; reboot', expected: running}");
     // A fix with a condition may need more than a healthy node.
     for (const FixRule &rule : m_plugins.knowledge().fixes()) {
-        QVERIFY2(!rule.causes.isEmpty() || rule.condition || covered.contains(rule.fix.id),
+        QVERIFY2(rule.objects.isEmpty() || rule.condition || covered.contains(rule.fix.id),
                  qPrintable(rule.fix.id));
     }
 }
@@ -334,8 +393,9 @@ void TestFixes::anObjectGetsTheFixForItsKind()
 {
     QFETCH(const QByteArray, object);
     const Fix fix = fixForObject(object);
+    const Action last = fix.actions.value(fix.actions.size() - 1);
     QTEST(fix.id, "fix");
-    QTEST(QString(fix.actions.value(1).file + fix.actions.value(1).unit), "secondTarget");
+    QTEST(QString(last.file + last.unit), "lastTarget");
     if (!fix.id.isEmpty()) {
         verifyFilledIn(fix);
     }
@@ -345,17 +405,18 @@ void TestFixes::aSettingIsChangedAlone_data()
 {
     QTest::addColumn<QByteArray>("object");
     QTest::addColumn<QByteArray>("before");
-    QTest::addColumn<QByteArray>("after"); // empty: refused
+    QTest::addColumn<QByteArray>("after");
     const QByteArray containerd =
         "{setting: snapshotter, in: /etc/containerd/config.toml, actual: 'snapshotter = zfs'}";
-    QTest::newRow("containerd") << containerd << QByteArray("[a]\n  snapshotter = \"zfs\" # b\n  c = 'zfs'\n")
-                                << QByteArray("[a]\n  snapshotter = \"native\" # b\n  c = 'zfs'\n");
+    const QByteArray tables = "[a]\nsnapshotter = 'zfs'\n[plugins.'io.containerd.grpc.v1.cri'.containerd]\n";
     QTest::newRow("containerd, in two tables")
-        << containerd << QByteArray("[a]\nsnapshotter = 'zfs'\n[b]\nsnapshotter = 'zfs'\n") << QByteArray();
+        << containerd << QByteArray(tables + "  snapshotter = \"zfs\" # b\n  c = 'zfs'\n")
+        << QByteArray(tables + "  snapshotter = \"native\" # b\n  c = 'zfs'\n");
     const QByteArray k3s = "{setting: snapshotter, in: /etc/rancher/k3s/config.yaml}";
     QTest::newRow("k3s") << k3s << QByteArray("# a\nsnapshotter: zfs\nb:\n  snapshotter: zfs\n")
                          << QByteArray("# a\nsnapshotter: native\nb:\n  snapshotter: zfs\n");
-    QTest::newRow("k3s, a list") << k3s << QByteArray("snapshotter:\n  - zfs\n") << QByteArray();
+    QTest::newRow("k3s, a list") << k3s << QByteArray("snapshotter:\n  - zfs\n")
+                                 << QByteArray("snapshotter:\n  - native\n");
 }
 
 void TestFixes::aSettingIsChangedAlone()
@@ -365,14 +426,8 @@ void TestFixes::aSettingIsChangedAlone()
     const Result<Fix> fix =
         answered(fixForObject(object), {{QStringLiteral("value"), QStringLiteral("native")}});
     QVERIFY(fix && !fix->actions.isEmpty());
-    Action edit = fix->actions.first();
-    QTemporaryFile file;
-    QVERIFY(file.open() && file.write(before) > 0 && file.flush());
-    const bool isAllowed =
-        QProcess::execute(QStringLiteral("sh"),
-                          {QStringLiteral("-c"), edit.check.replace(edit.file, file.fileName())})
-        == 0;
-    QTEST(isAllowed ? edited(before, edit.format, edit.changes).value() : QByteArray(), "after");
+    const Action edit = *findBy(fix->actions, Action::Kind::Edit, &Action::kind);
+    QTEST(edited(before, formatFor(edit, edit.file, before), edit.changes).value(), "after");
 }
 
 void TestFixes::onlyACsrForTheNodeItselfIsApproved_data()
@@ -412,7 +467,7 @@ void TestFixes::onlyACsrForTheNodeItselfIsApproved()
     }
     )")
                                .arg(node, names);
-    const QString check = offers.first().actions.first().check;
+    const QString check = offers.first().actions.first().targets;
     QTEST(QProcess::execute(QStringLiteral("sh"), {QStringLiteral("-c"), server + check}) == 0, "isApproved");
 }
 
@@ -540,7 +595,7 @@ void TestFixes::isOfferedForVariant_data()
                                             << "reissue-component-certificate";
     QTest::newRow("a deleted kubelet configuration") << "kubelet-config-invalid"
                                                      << "sick-2.case"
-                                                     << "regenerate-kubelet-config";
+                                                     << "regenerate-config-yaml";
     QTest::newRow("an encryption configuration") << "apiserver-encryption-config-not-mounted"
                                                  << "sick.case"
                                                  << "mount-apiserver-file";
@@ -549,7 +604,7 @@ void TestFixes::isOfferedForVariant_data()
                                      << "mount-apiserver-file";
     QTest::newRow("a bridge that is down") << "pod-path-link-down"
                                            << "sick-bridge.case"
-                                           << "set-link-up";
+                                           << "set-cni0";
 }
 
 /// A failure has several variants; a fix that covers one may miss another.

@@ -3,9 +3,9 @@
 
 // Output of healthy clusters, including noise: no cause may be confirmed or likely, and few even possible.
 
-#include "casefile/bundle.h"
-#include "casefile/casestore.h"
 #include "diagnose/diagnose.h"
+#include "import/bundle.h"
+#include "import/pastedtext.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

@@ -8,6 +8,7 @@
 #include "diagnose/facts/ruleevaluator.h"
 #include "knowledge/packdirectory.h"
 #include "knowledge/packedknowledge.h"
+#include "knowledge/quotations.h"
 #include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
@@ -72,13 +73,16 @@ private slots:
     void ignoresLookalikes();
     void healthyStateConfirmsNothing();
     void parsersGiveDeclaredFacts();
+    void everyLineIsCollectedOrMarked();
 
 private:
+    void diagnoseTheRest();
     void addRows(const QString &kind) const;
     Diagnosis diagnosis(const QString &cause, const QString &file, bool *read);
     Diagnosis diagnose(const QString &file, const Case &fixture);
 
     QHash<QString, QStringList> m_undeclared; ///< facts and probes by fixture, so that each is diagnosed once
+    QStringList m_mislabeled;
     PluginHost m_plugins;
     std::unique_ptr<DiagnosisEngine> m_diagnostician;
 };
@@ -156,9 +160,7 @@ void TestKnowledge::addRows(const QString &kind) const
             ++rows;
         }
     }
-    if (rows == 0) {
-        QTest::newRow("none yet") << QString() << QString();
-    }
+    QVERIFY2(rows > 0, "no fixture was found");
 }
 
 Diagnosis TestKnowledge::diagnosis(const QString &cause, const QString &file, bool *read)
@@ -175,6 +177,9 @@ Diagnosis TestKnowledge::diagnosis(const QString &cause, const QString &file, bo
 Diagnosis TestKnowledge::diagnose(const QString &file, const Case &fixture)
 {
     Diagnosis found = m_diagnostician->diagnose(fixture);
+    for (const QString &line : mislabeledLines(fixture, found, m_plugins.knowledge())) {
+        m_mislabeled.append(file + QLatin1String(": ") + line);
+    }
     QStringList &undeclared = m_undeclared[file];
     for (const Artifact &artifact : fixture.artifacts) {
         if (artifact.probe != unsortedText() && !m_plugins.knowledge().probe(artifact.probe)) {
@@ -215,10 +220,8 @@ void TestKnowledge::everyFixtureBelongsToACause()
     }
 }
 
-/// Conditions cannot use an undeclared fact, so it must be a typo.
-void TestKnowledge::parsersGiveDeclaredFacts()
+void TestKnowledge::diagnoseTheRest()
 {
-    QStringList undeclared;
     for (const QString &file : caseFiles(QStringLiteral("*.case"))) {
         if (!QFileInfo(file).dir().path().contains(QLatin1String("/causes/"))
             || m_plugins.knowledge().check(QFileInfo(file).completeBaseName())) {
@@ -229,7 +232,22 @@ void TestKnowledge::parsersGiveDeclaredFacts()
             QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
             diagnose(file, *fixture);
         }
-        undeclared += m_undeclared.value(file);
+    }
+}
+
+void TestKnowledge::everyLineIsCollectedOrMarked()
+{
+    diagnoseTheRest();
+    QCOMPARE(m_mislabeled.join(u'\n'), QString());
+}
+
+/// Conditions cannot use an undeclared fact, so it must be a typo.
+void TestKnowledge::parsersGiveDeclaredFacts()
+{
+    diagnoseTheRest();
+    QStringList undeclared;
+    for (const QStringList &each : std::as_const(m_undeclared)) {
+        undeclared += each;
     }
     undeclared.sort();
     undeclared.removeDuplicates();
@@ -240,9 +258,6 @@ void TestKnowledge::findsCause()
 {
     QFETCH(QString, cause);
     QFETCH(QString, file);
-    if (cause.isEmpty()) {
-        QSKIP("no cause has such a fixture yet");
-    }
     bool read = false;
     const Diagnosis found = diagnosis(cause, file, &read);
     QVERIFY(read);
@@ -263,9 +278,6 @@ void TestKnowledge::findsNothingWhenHealthy()
 {
     QFETCH(QString, cause);
     QFETCH(QString, file);
-    if (cause.isEmpty()) {
-        QSKIP("no cause has such a fixture yet");
-    }
     bool read = false;
     const Diagnosis found = diagnosis(cause, file, &read);
     QVERIFY(read);
@@ -281,9 +293,6 @@ void TestKnowledge::ignoresLookalikes()
 {
     QFETCH(QString, cause);
     QFETCH(QString, file);
-    if (cause.isEmpty()) {
-        QSKIP("no cause has such a fixture yet");
-    }
     bool read = false;
     const Diagnosis found = diagnosis(cause, file, &read);
     QVERIFY(read);

@@ -4,8 +4,8 @@
 // Text that a tenant can write supports only findings about workloads. The attack repeats the evidence of
 // every known cause through each channel that a tenant has.
 
-#include "casefile/bundle.h"
 #include "diagnose/diagnose.h"
+#include "import/bundle.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
@@ -146,6 +146,16 @@ private slots:
             << "runtime.journal"
             << "%1 cp1 containerd[5]: level=error msg=\"RunPodSandbox for ab failed, error\" error=\"error "
                "during container init: write /proc/sys/net/ipv4/tcp_syncookies\" value=\"%2\"";
+        QTest::newRow("raw line break, containerd")
+            << "runtime.journal"
+            << "%1 cp1 containerd[5]: level=error msg=\"PullImage a\n%1 cp1 containerd[5]: %2";
+        QTest::newRow("log of a CNI plugin")
+            << "runtime.journal"
+            << "%1 cp1 containerd[5]: 2026-11-23 15:19:00.000 [ERROR][9] plugin.go 1: invalid IP: %2";
+        QTest::newRow("raw line break, API server") << "apiserver.log"
+                                                    << "2026-11-23T15:19:50.120001Z stderr F E1123 "
+                                                       "15:19:50.120000       1 a.go:1] Deployment/shop/web\n"
+                                                       "2026-11-23T15:19:50.120009Z stderr F %2 %1";
         QTest::newRow("command, containerd")
             << "runtime.journal"
             << "%1 cp1 containerd[5]: level=error msg=\"StartContainer for ab failed\" error=\"%2\"";

@@ -65,6 +65,9 @@ private slots:
         row("etcd-quorum", "api=yes", "The API serves data");
         row("etcd-quorum", "unknown=cp3 absent-names=cp2,cp3", "fenced=cp2,cp3");
         row("etcd-restore", "snapshot=1 intact=yes kubernetes=yes;stranger=yes", "a different cluster than");
+        row("etcd-restore", "snapshot=1 intact=yes kubernetes=yes unrecorded=yes name=cp1", "members=cp1");
+        row("etcd-quorum", "unrecorded=yes", "No node has a complete record");
+        row("etcd-quorum", "unlisted=cp2", "neither among the nodes nor fenced: cp2");
         row("etcd-restore", ";mismatch=yes", "same minor version");
         row("etcd-quorum", "learner=yes;data=;data=", "No matching member");
         row("etcd-quorum", "data= moved-aside=yes;;", "unfinished recovery");
@@ -89,6 +92,82 @@ private slots:
         QVERIFY2(refusalOf(result).contains(QLatin1String(QTest::currentDataTag())),
                  qPrintable(refusalOf(result)));
         QVERIFY(result.actions.isEmpty());
+    }
+
+    void sendsAHealthyMajorityToEtcdMember()
+    {
+        for (const char *others :
+             {"running=cp2,cp3", "answered=10.0.0.2", "unknown=cp2,cp3", "unrecorded=yes", "answers=yes"}) {
+            const QString text =
+                refusalOf(plan(QStringLiteral("etcd-restore"),
+                               QByteArray("snapshot=1 intact=yes kubernetes=yes ") + others));
+            QVERIFY2(text.contains(u"use etcd-member") && !text.contains(u"power"), qPrintable(text));
+        }
+    }
+
+    void restoresWithoutRecordsOnceTheMembersAreNamed()
+    {
+        QVERIFY(plan(QStringLiteral("etcd-restore"), "snapshot=1 intact=yes kubernetes=yes unrecorded=yes",
+                     {}, {}, {{QStringLiteral("members"), QStringLiteral("cp1")}})
+                    .isAllowed());
+    }
+
+    void offersARestoreOnlyToAMemberThatIsAlone_data()
+    {
+        QTest::addColumn<QString>("recovery");
+        QTest::newRow("sick-alone.case") << "etcd-restore";
+        QTest::newRow("sick-first-of-three.case") << "";
+        QTest::newRow("sick-three.case") << "etcd-member";
+        QTest::newRow("sick.case") << ""; // without the records
+    }
+
+    void offersARestoreOnlyToAMemberThatIsAlone()
+    {
+        const auto damaged = test::readCaseFixture(test::causeDirectory(QStringLiteral("etcd-db-corrupt"))
+                                                   + u'/' + QLatin1String(QTest::currentDataTag()));
+        QVERIFY(damaged.has_value());
+        const Diagnosis diagnosis =
+            DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*damaged);
+        QCOMPARE(diagnosis.causes.value(0).id, u"etcd-db-corrupt");
+        QTEST(diagnosis.causes.value(0).recovery, "recovery");
+    }
+
+    void aChangeOfTheCgroupDriverRestartsEtcd_data()
+    {
+        QTest::addColumn<QString>("cause");
+        for (const char *cause : {"containerd-systemdcgroup-false", "kubelet-cgroupfs-runtime-systemd",
+                                  "crio-cgroupfs-kubelet-systemd"}) {
+            QTest::newRow(cause) << cause;
+        }
+    }
+
+    void aChangeOfTheCgroupDriverRestartsEtcd()
+    {
+        QFETCH(const QString, cause);
+        const auto sick = test::readCaseFixture(test::causeDirectory(cause) + QStringLiteral("/sick.case"));
+        QVERIFY(sick.has_value());
+        Diagnosis diagnosis = DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*sick);
+        const Fix fix = diagnosis.causes.value(0).fixes.value(0);
+        QVERIFY(disruptionsOf(fix).contains(u"etcd-restart"));
+        QVERIFY(!quorumRefusal(fix, diagnosis));
+
+        const auto report = [&](const char *key, const FactValue &value) {
+            Fact &fact = diagnosis.facts.emplace_back();
+            fact.key = QLatin1String(key);
+            fact.value = value;
+            fact.source.node = fix.node;
+        };
+        // It was down when it was asked, and up again when the pods were listed.
+        diagnosis.facts.clear();
+        QVERIFY(quorumRefusal(fix, diagnosis));
+        report("etcd.membership", QStringLiteral("alone"));
+        QVERIFY(!quorumRefusal(fix, diagnosis));
+
+        diagnosis.facts.clear();
+        report("etcd.leader-metric", qint64(1));
+        report("etcd.members", qint64(3));
+        report("etcd.members-answering", qint64(2));
+        QCOMPARE(quorumRefusal(fix, diagnosis).value_or(Refusal()).detail, u"1/3");
     }
 
     void rebuildsFromTheMostRecentMember()

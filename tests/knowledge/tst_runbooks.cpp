@@ -4,9 +4,11 @@
 #include "knowledge/runbookindex.h"
 #include "pluginhost/pluginhost.h"
 #include "report/document/causepage.h"
+#include "report/report.h"
 #include "support/sourcetree.h"
 
 #include <QFile>
+#include <QTemporaryDir>
 #include <QTest>
 #include <algorithm>
 
@@ -64,9 +66,26 @@ void TestRunbooks::anErrorMessageFindsItsPage()
 
 void TestRunbooks::aFormerIdFindsItsCause()
 {
-    const CauseRule *cause = m_plugins.knowledge().cause(QStringLiteral("k3s-authority-expired"));
+    const QByteArray pack =
+        "cause: site-kernel-unsupported\n"
+        "aliases: [site-old-kernel]\n"
+        "component: host\n"
+        "title: The kernel is not supported\n"
+        "sentence: The kernel of {node} is not supported\n"
+        "object: {sysctl: kernel.osrelease}\n"
+        "why: The site supports one kernel.\n"
+        "impact: Pods may fail.\n"
+        "diagnosis: Compare the kernel version.\n"
+        "proof: host.kernel exists\n"
+        "steps: [{text: Install the supported kernel.}]\n"
+        "sources: ['https://kubernetes.io/docs/reference/node/kernel-version-requirements/']\n";
+    const QTemporaryDir directory;
+    QVERIFY(writeFile(directory.filePath(QStringLiteral("site.yaml")), pack, OverwritePolicy::Anything));
+    PluginHost plugins;
+    QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
+    const CauseRule *cause = plugins.knowledge().cause(QStringLiteral("site-old-kernel"));
     QVERIFY(cause);
-    QCOMPARE(cause->id, QStringLiteral("k3s-ca-expired"));
+    QCOMPARE(cause->id, QStringLiteral("site-kernel-unsupported"));
 }
 
 void TestRunbooks::theSearchTakesAlertsPrefixesAndAnyCharacters()

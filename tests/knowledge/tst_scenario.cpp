@@ -4,9 +4,10 @@
 // The post that inspired Gordian, pasted verbatim: the cycle is explained, and candidate causes are listed
 // best first, none confirmed, with the probe that would decide.
 
-#include "casefile/casestore.h"
-#include "casefile/filetexts.h"
+#include "core/lists.h"
 #include "diagnose/diagnose.h"
+#include "import/filetexts.h"
+#include "import/pastedtext.h"
 #include "pluginhost/pluginhost.h"
 #include "support/diagnosistext.h"
 #include "support/sourcetree.h"
@@ -94,7 +95,10 @@ void TestScenario::theBestGuessComesFirst()
 
 void TestScenario::severalCausesArePossible()
 {
-    QVERIFY2(m_found.causes.size() >= 4, qPrintable(verdictText(m_found)));
+    // That pods restart does not speak for a full disk, a slow one or a lack of memory.
+    QCOMPARE(mapped(m_found.causes, &CauseVerdict::id),
+             QStringList({QStringLiteral("containerd-systemdcgroup-false"),
+                          QStringLiteral("containerd-systemdcgroup-ignored")}));
     for (const CauseVerdict &cause : m_found.causes) {
         QCOMPARE(cause.confidence,
                  cause.id == m_found.causes.first().id ? Confidence::Likely : Confidence::Possible);

@@ -3,9 +3,9 @@
 
 // Gordian asks the operator to paste the output of a command only if a rule can interpret it.
 
-#include "casefile/casestore.h"
-#include "casefile/filetexts.h"
 #include "diagnose/diagnose.h"
+#include "import/filetexts.h"
+#include "import/pastedtext.h"
 #include "pluginhost/pluginhost.h"
 #include "support/sourcetree.h"
 

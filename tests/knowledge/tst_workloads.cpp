@@ -3,9 +3,9 @@
 
 // Diagnoses API objects: those recorded from the lab, and the handwritten ones in tests/data/objects.
 
-#include "casefile/casestore.h"
 #include "core/lists.h"
 #include "diagnose/diagnose.h"
+#include "import/pastedtext.h"
 #include "kube/analysis.h"
 #include "kube/relations.h"
 #include "pluginhost/pluginhost.h"

@@ -21,7 +21,7 @@ spec:
 {apiVersion: v1, kind: Service, metadata: {name: web, namespace: healthy},
  spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}}
 ---
-{apiVersion: v1, kind: Namespace, metadata: {name: stopped-on-purpose, labels: {expected: none}}}
+{apiVersion: v1, kind: Namespace, metadata: {name: stopped-on-purpose, labels: {expected: backend-scaled-to-zero}}}
 ---
 apiVersion: apps/v1
 kind: Deployment

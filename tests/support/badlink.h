@@ -79,7 +79,9 @@ private:
         }
         const qint64 most =
             m_fault.bytesPerSecond > 0 ? m_fault.bytesPerSecond * TickMs / 1000 : pipe.from->bytesAvailable();
-        const QByteArray bytes = pipe.from->read(most);
+        // On a busy machine much more is waiting, and the fault would come later than it should.
+        const qint64 limit = pipe.isBack ? std::max(m_fault.stallAfter, m_fault.truncatedAfter) : 0;
+        const QByteArray bytes = pipe.from->read(limit > 0 ? std::min(most, limit + 1 - m_back) : most);
         if (!bytes.isEmpty()) {
             pipe.waiting.enqueue({m_clock.elapsed() + m_fault.oneWayMs, bytes});
         }

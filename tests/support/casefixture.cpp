@@ -368,7 +368,7 @@ Result<QVector<CheckFixture>> readCheckFixtures(const QString &path)
         const QString heading = QString::fromUtf8(part.mid(opening.size(), end - opening.size())).trimmed();
         const auto read = FixtureReader(path, 0).read(common + part.mid(end + 1), number);
         if (!read) {
-            return tl::unexpected<Error>(read.error());
+            return std::unexpected<Error>(read.error());
         }
         number += int(part.count('\n'));
         fixtures.append(

@@ -148,7 +148,7 @@ void ModelForm::listModels()
     });
 }
 
-void ModelForm::showModels(const tl::expected<QStringList, ModelFailure> &models)
+void ModelForm::showModels(const std::expected<QStringList, ModelFailure> &models)
 {
     if (!models) {
         m_listStatus->setText(modelFailureText(models.error(), m_language.phrases()));

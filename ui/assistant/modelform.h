@@ -41,7 +41,7 @@ private:
     void addField(QWidget *field, const QString &title);
     void showProvider();
     void listModels();
-    void showModels(const tl::expected<QStringList, ModelFailure> &models);
+    void showModels(const std::expected<QStringList, ModelFailure> &models);
 
     SecretStore &m_keyring;
     const Language &m_language;

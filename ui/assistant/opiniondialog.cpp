@@ -136,7 +136,7 @@ void OpinionDialog::preview()
     m_sent->setPlainText(visibleText(m_opinion->transcript()));
     setStatus(false,
               settings.isValid()
-                  ? tr("This text and the results of the read-only tool calls will be sent to %1 at %2.")
+                  ? tr("This text and the results of the tool calls will be sent to %1 at %2.")
                         .arg(settings.model, settings.url().host())
                   : modelFailureText({ModelFailure::Reason::InvalidEndpoint}, m_language.phrases()));
 }

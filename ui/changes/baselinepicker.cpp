@@ -61,7 +61,9 @@ void BaselinePicker::choose(int index)
     if (index == count() - 1) {
         chooseFile(this, tr("Compare with a case"), {}, [this](const QString &path) { openCase(path); });
     } else if (time.isValid() ? time != baseline.snapshot.time : !baseline.isLastHealthy) {
-        m_tracker.compareWith(time).map_error([this](const Error &error) { emit failed(error); });
+        if (const auto compared = m_tracker.compareWith(time); !compared) {
+            emit failed(compared.error());
+        }
     }
     refresh();
 }
@@ -69,7 +71,7 @@ void BaselinePicker::choose(int index)
 void BaselinePicker::openCase(const QString &path)
 {
     const auto read = [path, &plugins = m_investigation.plugins()] {
-        return readDiagnosedCase(path, plugins).map([&](const ExportedCase &earlier) {
+        return readDiagnosedCase(path, plugins).transform([&](const ExportedCase &earlier) {
             return snapshotOf(earlier.investigated, earlier.diagnosis, plugins.knowledge());
         });
     };

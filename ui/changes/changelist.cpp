@@ -72,10 +72,11 @@ QTreeWidgetItem *addChangeItem(QTreeWidgetItem *section, const ReportedChange &c
     auto *item = new QTreeWidgetItem(section, {safeText(change.first.label)});
     item->setData(0, ChangeIdRole, change.first.id);
     item->setData(0, ValuesRole, safeText(change.values));
-    item->setData(0, PlaceRole, safeText(dotSeparated({change.place, change.time})));
+    item->setData(0, PlaceRole, safeText(dotSeparated({change.origin, change.place, change.time})));
     item->setData(0, IconNameRole, change.icon);
     item->setData(0, IsCauseRole, !change.cause.isEmpty());
-    item->setData(0, Qt::AccessibleDescriptionRole, safeText(dotSeparated({change.values, change.place})));
+    item->setData(0, Qt::AccessibleDescriptionRole,
+                  safeText(dotSeparated({change.values, change.origin, change.place})));
     item->setToolTip(0, safeToolTip(change.subject + u'\n' + change.values));
     return item;
 }

@@ -3,6 +3,7 @@
 
 #include "changes/changepanel.h"
 
+#include "remedy/resources/resource.h"
 #include "session/changediff.h"
 #include "shared/diff/diffview.h"
 #include "shared/exacttext.h"
@@ -24,22 +25,36 @@ ChangePanel::ChangePanel(QWidget *parent)
       m_back(new QPushButton(this)),
       m_status(new Pill(this)),
       m_mark(new QPushButton(this)),
-      m_revert(new QPushButton(this))
+      m_review(new QPushButton(this)),
+      m_footer(new QWidget(this)),
+      m_edit(new QPushButton(m_footer)),
+      m_revert(new QPushButton(m_footer))
 {
     setObjectName(u"changePanel"_s);
     m_mark->setObjectName(u"markExpected"_s);
-    m_revert->setObjectName(u"reviewRevert"_s);
-    makePrimary(m_revert);
+    m_review->setObjectName(u"reviewRevert"_s);
+    m_edit->setObjectName(u"editDifference"_s);
+    m_revert->setObjectName(u"revertDifference"_s);
+    makePrimary(m_review);
+    useIcon(m_revert, u"rollback"_s);
     auto *top = rowLayout(kSpaceSm);
     top->setContentsMargins(kSpaceXl, kSpaceMd, kSpaceXl, 0);
-    for (QWidget *part : QWidgetList{m_back, m_status, m_mark, m_revert}) {
+    for (QWidget *part : QWidgetList{m_back, m_status, m_mark, m_review}) {
         top->addWidget(part);
     }
     top->insertStretch(2, 1);
     body()->addLayout(top);
     m_content = addScrollingColumn(*body());
+    auto *bottom = rowLayout(m_footer, kSpaceSm, {kSpaceXl, kSpaceSm, kSpaceXl, kSpaceMd});
+    bottom->addStretch(1);
+    bottom->addWidget(m_edit);
+    bottom->addWidget(m_revert);
+    body()->addWidget(m_footer);
+    connect(m_edit, &QPushButton::clicked, this,
+            [this] { emit editRequested(m_change.first.object, m_change.first.node); });
+    connect(m_revert, &QPushButton::clicked, this, [this] { emit revertRequested(m_change.ids); });
     connect(m_mark, &QPushButton::clicked, this, [this] { emit markRequested(m_change.ids, !m_isMarked); });
-    connect(m_revert, &QPushButton::clicked, this,
+    connect(m_review, &QPushButton::clicked, this,
             [this] { emit fixRequested(m_change.cause, m_change.causeNode); });
 }
 
@@ -62,21 +77,18 @@ QPushButton *ChangePanel::makeLink(const QString &text, const SourceRef &source)
     return link;
 }
 
-void ChangePanel::setChange(const ReportedChange &change, const QString &section, bool isMarked)
+void ChangePanel::setChange(const ReportedChange &change, const QString &section, bool isMarked,
+                            bool isRevertible)
 {
     m_change = change;
     m_isMarked = isMarked;
     const bool isCause = !change.cause.isEmpty();
-    setTextAndName(m_back, tr("Back"));
-    m_back->setShortcut(Qt::Key_Escape); // a new text clears it
-    setTextAndName(m_mark, isMarked ? tr("Remove the mark") : tr("Mark as expected"));
-    setTextAndName(m_revert, change.isRevert || !isCause ? tr("Review revert") : tr("Review fix"));
-    m_revert->setEnabled(isCause && (change.obstacle.isEmpty() || !change.isRevert));
+    showButtons(isRevertible);
     m_status->setContent(isCause ? PillTone::Amber : PillTone::Neutral,
                          !isCause              ? section
                              : change.isRevert ? tr("Likely cause")
                                                : tr("Explains a failure"));
-    for (QWidget *part : QWidgetList{m_status, m_mark, m_revert}) {
+    for (QWidget *part : QWidgetList{m_status, m_mark}) {
         part->setVisible(!change.ids.isEmpty());
     }
     discardWidgets(*m_content);
@@ -93,9 +105,27 @@ void ChangePanel::setChange(const ReportedChange &change, const QString &section
     addCourse();
     addReasons();
     addDiff();
-    if (!m_revert->isEnabled()) {
+    if (change.first.obstacle == RevertObstacle::OwnFix) {
         m_content->addWidget(makeLabel(FontRole::Small, change.obstacle));
+    } else if (!isRevertible && m_review->isHidden()) {
+        m_content->addWidget(makeLabel(FontRole::Small, tr("Gordian cannot restore the earlier state.")));
     }
+}
+
+/// The revert that a cause offers goes first: it has all the settings that only work together.
+void ChangePanel::showButtons(bool isRevertible)
+{
+    const bool isOffered = m_change.isRevert && m_change.obstacle.isEmpty();
+    setTextAndName(m_back, tr("Back"));
+    m_back->setShortcut(Qt::Key_Escape); // a new text clears it
+    setTextAndName(m_mark, m_isMarked ? tr("Remove the mark") : tr("Mark as expected"));
+    setTextAndName(m_review, isOffered ? tr("Review revert") : tr("Review fix"));
+    setTextAndName(m_edit, tr("Change…"));
+    setTextAndName(m_revert, tr("Revert…"));
+    m_review->setVisible(!m_change.cause.isEmpty());
+    m_edit->setVisible(!operationsOn(m_change.first.object.kind).isEmpty());
+    m_revert->setVisible(isRevertible && !isOffered);
+    m_footer->setVisible(!m_edit->isHidden() || !m_revert->isHidden());
 }
 
 void ChangePanel::addCourse()

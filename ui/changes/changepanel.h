@@ -3,8 +3,8 @@
 
 #pragma once
 
-// One change: its course, why it matters or does not, its diff, and its revert. Owned by its parent; GUI
-// thread.
+// One change: its course, why it matters or does not, its diff, and the ways to revert or change it. Owned by
+// its parent; GUI thread.
 
 #include "report/changes/changesummary.h"
 #include "shared/panel.h"
@@ -23,15 +23,18 @@ public:
     explicit ChangePanel(QWidget *parent);
 
     /// `section` is the title of its section. Without IDs, `change` stands for no selection.
-    void setChange(const ReportedChange &change, const QString &section, bool isMarked);
+    void setChange(const ReportedChange &change, const QString &section, bool isMarked, bool isRevertible);
     QPushButton *backButton() const { return m_back; }
 
 signals:
     void markRequested(const QStringList &ids, bool isExpected);
     void evidenceRequested(const gordian::SourceRef &source);
     void fixRequested(const QString &cause, const QString &node);
+    void revertRequested(const QStringList &ids);
+    void editRequested(const gordian::ObjectRef &object, const QString &node);
 
 private:
+    void showButtons(bool isRevertible);
     void addCourse();
     void addReasons();
     void addDiff();
@@ -43,6 +46,9 @@ private:
     QPushButton *m_back;
     Pill *m_status;
     QPushButton *m_mark;
+    QPushButton *m_review;
+    QWidget *m_footer;
+    QPushButton *m_edit;
     QPushButton *m_revert;
     QVBoxLayout *m_content;
 };

@@ -6,6 +6,7 @@
 #include "changes/baselinepicker.h"
 #include "changes/changelist.h"
 #include "changes/changepanel.h"
+#include "remedy/remedy.h"
 #include "report/summary/caseformatter.h"
 #include "session/investigation.h"
 #include "shared/emptystate.h"
@@ -73,6 +74,8 @@ ChangesPage::ChangesPage(Investigation &investigation, ClusterTracker &tracker, 
     connect(m_list, &ChangeList::selected, this, &ChangesPage::showChange);
     connect(m_panel, &ChangePanel::markRequested, this, &ChangesPage::mark);
     connect(m_panel, &ChangePanel::fixRequested, this, &ChangesPage::fixRequested);
+    connect(m_panel, &ChangePanel::revertRequested, this, &ChangesPage::revertRequested);
+    connect(m_panel, &ChangePanel::editRequested, this, &ChangesPage::editRequested);
     connect(m_panel, &ChangePanel::evidenceRequested, this, &ChangesPage::evidenceRequested);
     connect(m_clearFilters, &QPushButton::clicked, this, [this] {
         m_node->setCurrentIndex(0);
@@ -199,7 +202,8 @@ void ChangesPage::showChange(int section, int change)
 {
     const ReportedChange shown = m_shown.value(section).changes.value(change);
     m_panel->setChange(shown, m_shown.value(section).title,
-                       m_investigation.currentCase().baseline.marks.has(shown.first.id));
+                       m_investigation.currentCase().baseline.marks.has(shown.first.id),
+                       !shown.ids.isEmpty() && canRevert(shown.first, m_investigation.knowledge()));
 }
 
 void ChangesPage::mark(const QStringList &ids, bool isExpected)

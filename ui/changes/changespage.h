@@ -44,6 +44,8 @@ public:
 
 signals:
     void fixRequested(const QString &cause, const QString &node);
+    void revertRequested(const QStringList &ids);
+    void editRequested(const gordian::ObjectRef &object, const QString &node);
     void evidenceRequested(const gordian::SourceRef &source);
     void failed(const gordian::Error &error);
 

@@ -308,7 +308,7 @@ void AddNodesPanel::applyOptions(QVector<Node> &nodes) const
 void AddNodesPanel::fillSshConfigMenu()
 {
     m_sshMenu->clear();
-    const auto found = nodesFromSshConfig(QString()).map(
+    const auto found = nodesFromSshConfig(QString()).transform(
         [](const NodeList &all) { return filteredNodes(all, SshSettings()).nodes; });
     if (!found || found->isEmpty()) {
         auto *none = m_sshMenu->addAction(found ? tr("No hosts in the SSH config")

@@ -48,7 +48,7 @@ void ClusterDialogs::rename(const SavedCluster &cluster)
          tr("Rename"), cluster.name},
         [this, id = cluster.id](const QString &name) {
             return m_store.update(id, [&](SavedCluster &stored) { stored.name = name; })
-                .map([](const SavedCluster &) {});
+                .transform([](const SavedCluster &) {});
         });
 }
 
@@ -106,7 +106,7 @@ void ClusterDialogs::silence(const SavedCluster &cluster)
         const Silence added{finding->currentData().toString(), reason->text().trimmed(),
                             QDateTime::currentDateTimeUtc().addDays(days->currentData().toInt())};
         return m_store.update(id, [&](SavedCluster &stored) { addSilence(stored.schedule, added); })
-            .map([](const SavedCluster &) {});
+            .transform([](const SavedCluster &) {});
     };
     QPushButton *confirm =
         ask({tr("Silence a finding of %1").arg(cluster.name),
@@ -124,7 +124,7 @@ Result<void> ClusterDialogs::unsilence(const SavedCluster &cluster, const QStrin
     const auto change = [&](SavedCluster &stored) {
         stored.schedule.silences.removeIf([&](const Silence &each) { return each.finding == finding; });
     };
-    return m_store.update(cluster.id, change).map([](const SavedCluster &) {});
+    return m_store.update(cluster.id, change).transform([](const SavedCluster &) {});
 }
 
 QDialog *ClusterDialogs::makeDialog(const QString &title) const

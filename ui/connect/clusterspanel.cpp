@@ -47,11 +47,8 @@ ClustersPanel::ClustersPanel(ClusterChecker &checker, ClusterDialogs &dialogs, c
                  [this](const SavedCluster &cluster) { m_dialogs.silence(cluster); });
     addRowAction(Qt::Key_F2, [this](const SavedCluster &cluster) { m_dialogs.rename(cluster); });
     addRowAction(Qt::Key_Delete, [this](const SavedCluster &cluster) { m_dialogs.remove(cluster); });
-    connect(m_table, &QTableWidget::currentItemChanged, this, [this](const QTableWidgetItem *item) {
-        if (item && m_table->hasFocus()) {
-            emit rowFocused(m_table->viewport()->mapTo(this, m_table->visualItemRect(item).center()));
-        }
-    });
+    connect(m_table, &ClusterTable::rowFocused, this,
+            [this](const QPoint &center) { emit rowFocused(m_table->viewport()->mapTo(this, center)); });
     connect(m_checkAll, &QPushButton::clicked, this, &ClustersPanel::checkAllOrStop);
     connect(&checker.store(), &ClusterStore::changed, this, &ClustersPanel::reload);
     connect(&checker, &ClusterChecker::stateChanged, this, &ClustersPanel::refresh);
@@ -147,8 +144,8 @@ void ClustersPanel::refresh()
     for (qsizetype at = 0; at < commands.size(); ++at) {
         m_table->actions().at(at)->setText(commands.at(at));
     }
-    const QStringList errors =
-        mapped(m_list.unreadable, [&](const Error &error) { return m_language.phrases().error(error); });
+    const QStringList errors = mapped(mapped(m_list.unreadable, &UnreadableCluster::error) + m_list.warnings,
+                                      [&](const Error &error) { return m_language.phrases().error(error); });
     m_unreadable->setText(errors.join(u'\n'));
     m_unreadable->setVisible(!errors.isEmpty());
     m_title->setText(tr("Clusters"));

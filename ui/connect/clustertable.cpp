@@ -13,7 +13,6 @@
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
-#include <QStyledItemDelegate>
 #include <QTextLayout>
 #include <QToolButton>
 #include <QtMath>
@@ -64,33 +63,25 @@ void paintNodeHealths(QPainter &painter, QRect bounds, const QVector<Health> &no
     }
 }
 
-class ClusterCellDelegate : public QStyledItemDelegate {
+class ClusterCellDelegate : public RowTableDelegate {
 public:
-    explicit ClusterCellDelegate(ClusterTable &table) : QStyledItemDelegate(&table), m_table(table) { }
-
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
-    {
-        const DesignTokens colors = tokens();
-        const QRect &bounds = option.rect;
-        if (m_table.hasFocus() && index.row() == m_table.currentRow()) {
-            painter->fillRect(bounds, colors.accentTint);
-            painter->fillRect(0, bounds.top(), 2, bounds.height(), colors.accent);
-        }
-        if (index.row() > 0) {
-            painter->fillRect(bounds.left(), bounds.top(), bounds.width(), 1, colors.divider);
-        }
-        if (index.column() != ClusterRow::Action) {
-            painter->save();
-            const int spare = bounds.height() - drawCell(nullptr, bounds, index);
-            drawCell(painter, bounds.translated(0, spare / 2), index);
-            painter->restore();
-        }
-    }
+    explicit ClusterCellDelegate(ClusterTable &table) : RowTableDelegate(&table), m_table(table) { }
 
     QSize sizeHint(const QStyleOptionViewItem &, const QModelIndex &index) const override
     {
-        const int width = m_table.columnWidth(index.column());
-        return {width, drawCell(nullptr, QRect(0, 0, width, 1), index) + 2 * kSpaceSm};
+        const QRect bounds(0, 0, m_table.columnWidth(index.column()), 1);
+        return {bounds.width(), drawCell(nullptr, bounds - padding(index.column()), index) + 2 * kSpaceSm};
+    }
+
+protected:
+    QMargins padding(int /*column*/) const override { return {kSpaceMd, 0, 0, 0}; }
+
+    void paintContent(QPainter &painter, const QStyleOptionViewItem &cell) const override
+    {
+        if (cell.index.column() != ClusterRow::Action) {
+            const int spare = cell.rect.height() - drawCell(nullptr, cell.rect, cell.index);
+            drawCell(&painter, cell.rect.translated(0, spare / 2), cell.index);
+        }
     }
 
 private:
@@ -99,7 +90,6 @@ private:
     {
         const DesignTokens colors = tokens();
         const ClusterCell cell = m_table.cellAt(index);
-        bounds.adjust(kSpaceMd, 0, 0, 0);
         int height = m_table.fontMetrics().height();
         if (cell.health) {
             if (painter) {
@@ -130,28 +120,25 @@ private:
 
 } // namespace
 
-ClusterTable::ClusterTable(QWidget *parent) : QTableWidget(0, ClusterRow::ColumnCount, parent)
+ClusterTable::ClusterTable(QWidget *parent) : RowTable(parent)
 {
     setObjectName(QStringLiteral("clusterTable"));
+    setProperty("rows", false);
     makeCard(this);
     viewport()->setAutoFillBackground(false);
     setItemDelegate(new ClusterCellDelegate(*this));
-    setShowGrid(false);
     setSelectionMode(NoSelection); // the current row is marked only while the table has focus
-    setEditTriggers(NoEditTriggers);
-    setTabKeyNavigation(false);
     setContextMenuPolicy(Qt::ActionsContextMenu);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    verticalHeader()->hide();
-    QHeaderView *header = horizontalHeader();
-    header->setProperty("shaded", true);
-    header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    header->setHighlightSections(false);
-    header->setSectionsClickable(false);
-    header->setSectionResizeMode(QHeaderView::Fixed);
-    connect(this, &QTableWidget::currentCellChanged, viewport(), qOverload<>(&QWidget::update));
-    connect(this, &QTableWidget::cellDoubleClicked, this, [this] { actions().constFirst()->trigger(); });
+    horizontalHeader()->setProperty("shaded", true);
+    horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    connect(this, &QTableView::doubleClicked, this, [this] { actions().constFirst()->trigger(); });
+    connect(selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex &current) {
+        if (current.isValid() && hasFocus()) {
+            emit rowFocused(visualRect(current).center());
+        }
+    });
 }
 
 ClusterCell ClusterTable::cellAt(const QModelIndex &index) const
@@ -182,11 +169,11 @@ QWidget *ClusterTable::makeButtons(int row)
     buttons->addWidget(open, 1);
     buttons->addWidget(more);
     connect(open, &QPushButton::clicked, this, [this, row] {
-        setCurrentCell(row, 0);
+        makeCurrent(row);
         actions().constFirst()->trigger();
     });
     connect(more, &QToolButton::clicked, this, [this, row, more] {
-        setCurrentCell(row, 0);
+        makeCurrent(row);
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->addActions(actions());
@@ -200,27 +187,34 @@ void ClusterTable::setRows(const QVector<ClusterRow> &rows)
     const QString current = currentId();
     m_rows = rows;
     setAccessibleName(tr("Saved clusters"));
-    setHorizontalHeaderLabels({tr("Name"), tr("Health"), tr("Version"), tr("Nodes"),
-                               tr("Changed since last check"), tr("Next certificate expiry"),
-                               tr("Last check"), QString()});
-    setRowCount(int(rows.size()));
-    for (int row = 0; row < rowCount(); ++row) {
+    const auto describe = [rows](int row, int column, int role) -> QVariant {
+        if (role != Qt::DisplayRole || column == ClusterRow::Action) {
+            return {};
+        }
+        const ClusterCell &cell = rows.at(row).cells.at(column);
+        return safeText(cell.text + u'\n' + cell.detail).trimmed();
+    };
+    const QStringList titles{tr("Name"),
+                             tr("Health"),
+                             tr("Version"),
+                             tr("Nodes"),
+                             tr("Changed since last check"),
+                             tr("Next certificate expiry"),
+                             tr("Last check"),
+                             QString()};
+    updateRows({titles, rows.size(), describe});
+    for (int row = 0; row < rows.size(); ++row) {
         const QVector<ClusterCell> &cells = rows.at(row).cells;
-        for (int column = 0; column < ClusterRow::Action; ++column) {
-            auto *entry = new QTableWidgetItem(
-                safeText(cells.at(column).text + u'\n' + cells.at(column).detail).trimmed());
-            entry->setToolTip(safeToolTip(entry->text()));
-            setItem(row, column, entry);
+        const QModelIndex place = model()->index(row, ClusterRow::Action);
+        if (!indexWidget(place)) {
+            setIndexWidget(place, makeButtons(row));
         }
-        if (!cellWidget(row, ClusterRow::Action)) {
-            setCellWidget(row, ClusterRow::Action, makeButtons(row));
-        }
-        const auto buttons = cellWidget(row, ClusterRow::Action)->findChildren<QAbstractButton *>();
+        const auto buttons = indexWidget(place)->findChildren<QAbstractButton *>();
         buttons.first()->setText(cells.last().text);
         buttons.first()->setAccessibleName(cells.last().text + u' ' + cells.first().text);
         buttons.last()->setAccessibleName(tr("More actions for %1").arg(cells.first().text));
         if (row == 0 || rows.at(row).id == current) {
-            setCurrentCell(row, 0);
+            makeCurrent(row);
         }
     }
     fitToContents();
@@ -236,20 +230,18 @@ void ClusterTable::fitToContents()
         {ClusterRow::Nodes, isCompact ? 5 : 7}, {ClusterRow::Changes, isCompact ? 11 : 12},
         {ClusterRow::Certificate, 8},           {ClusterRow::LastCheck, 6}};
     for (const auto &[column, lines] : widths) {
-        if (QTableWidgetItem *title = horizontalHeaderItem(column)) {
-            setColumnWidth(column,
-                           std::max(lines * line, fontMetrics().horizontalAdvance(title->text()) + kSpaceLg));
-        }
+        const QString title = model()->headerData(column, Qt::Horizontal).toString();
+        setColumnWidth(column, std::max(lines * line, fontMetrics().horizontalAdvance(title) + kSpaceLg));
     }
     setColumnHidden(ClusterRow::Version, isCompact);
     setColumnHidden(ClusterRow::LastCheck, isCompact);
     int actionWidth = 0;
     int nameWidth = 0;
     const QFontMetrics nameMetrics(fontFor(FontRole::Title));
-    for (int row = 0; row < rowCount(); ++row) {
+    for (int row = 0; row < model()->rowCount(); ++row) {
         const QString name = cellAt(model()->index(row, ClusterRow::Name)).text;
         nameWidth = std::max(nameWidth, nameMetrics.horizontalAdvance(name) + kSpaceLg);
-        const QWidget *buttons = cellWidget(row, ClusterRow::Action);
+        const QWidget *buttons = indexWidget(model()->index(row, ClusterRow::Action));
         actionWidth = std::max(actionWidth, buttons ? buttons->sizeHint().width() : 0);
     }
     setColumnWidth(ClusterRow::Action, actionWidth);
@@ -260,7 +252,7 @@ void ClusterTable::fitToContents()
     const int extra = std::clamp(nameWidth - columnWidth(ClusterRow::Name), 0, room / 3);
     setColumnWidth(ClusterRow::Name, columnWidth(ClusterRow::Name) + extra);
     setColumnWidth(ClusterRow::Status, room - extra);
-    for (int row = 0; row < rowCount(); ++row) {
+    for (int row = 0; row < model()->rowCount(); ++row) {
         int needed = 2 * line + (isCompact ? kSpaceXl : 2 * kSpaceLg);
         for (int column = 0; column < ClusterRow::Action; ++column) {
             if (!isColumnHidden(column)) {
@@ -274,13 +266,13 @@ void ClusterTable::fitToContents()
 
 void ClusterTable::resizeEvent(QResizeEvent *event)
 {
-    QTableWidget::resizeEvent(event);
+    RowTable::resizeEvent(event);
     fitToContents();
 }
 
 void ClusterTable::changeEvent(QEvent *event)
 {
-    QTableWidget::changeEvent(event);
+    RowTable::changeEvent(event);
     if (event->type() == QEvent::FontChange) {
         // Queued: the header and the buttons get their fonts afterward.
         QMetaObject::invokeMethod(this, &ClusterTable::fitToContents, Qt::QueuedConnection);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connect/hostfield.h"
 
-#include "connect/textbox.h"
 #include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
@@ -10,6 +9,7 @@
 #include "shared/style/colors.h"
 #include "shared/style/icons.h"
 #include "shared/style/metrics.h"
+#include "shared/textbox.h"
 
 #include <QKeyEvent>
 #include <QPainter>

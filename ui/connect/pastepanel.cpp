@@ -3,11 +3,11 @@
 
 #include "connect/pastepanel.h"
 
-#include "connect/textbox.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"
+#include "shared/textbox.h"
 
 #include <QPlainTextEdit>
 #include <QPushButton>

@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/text/join.h"
 #include "core/text/sentences.h"
+#include "report/document/explanation.h"
 
 #include <QRegularExpression>
 
@@ -33,6 +34,61 @@ QVector<DetailRow> quoteRows(const QVector<Quote> &quotes)
         }
     }
     return rows;
+}
+
+QVector<DetailRow> blockRows(const DiagnosisContext &context, const QString &node, const Block &block)
+{
+    QVector<DetailRow> rows;
+    if (const auto *text = std::get_if<TextBlock>(&block)) {
+        rows << DetailRow{.detail = text->text};
+    } else if (const auto *quotes = std::get_if<QuotesBlock>(&block)) {
+        rows = quoteRows(quotes->quotes);
+    } else if (const auto *list = std::get_if<ListBlock>(&block)) {
+        for (const ListEntry &entry : list->entries) {
+            rows << DetailRow{
+                .title = entry.label, .detail = entry.text, .isTabular = !entry.label.isEmpty()};
+        }
+    } else if (const auto *steps = std::get_if<StepsBlock>(&block)) {
+        for (const ReportedStep &step : steps->steps) {
+            rows << DetailRow{.number = int(rows.size()) + 1,
+                              .title = step.text,
+                              .detail = step.risk,
+                              .command = context.command(node, step.command)};
+        }
+    }
+    return rows;
+}
+
+/// The symptom first, as in the graph.
+QVector<DetailRow> chainRows(const DiagnosisContext &context, const ReportedCause &cause)
+{
+    QVector<DetailRow> chain;
+    if (const ReportedCause leading = context.narrative.causes.value(0);
+        leading.id == cause.id && leading.nodes == cause.nodes) {
+        for (const ChainStep &step : chainSteps(context.diagnosis, *context.phrases)) {
+            chain << DetailRow{.number = step.number,
+                               .title = step.text,
+                               .detail = step.detail == step.text ? QString() : step.detail,
+                               .link = DetailLink::to(step.source)};
+        }
+    }
+    if (chain.isEmpty()) { // the graph does not number this chain
+        for (const Remark &link : cause.chain) {
+            chain.prepend({.title = link.place, .detail = link.says});
+        }
+    }
+    return chain;
+}
+
+QString objectNameOf(CauseTopic topic)
+{
+    static const QHash<CauseTopic, const char *> names{
+        {CauseTopic::Summary, "causeSummary"},          {CauseTopic::Chain, "causeChain"},
+        {CauseTopic::Proof, "causeEvidence"},           {CauseTopic::Conflicts, "causeConflicts"},
+        {CauseTopic::Missing, "causeMissing"},          {CauseTopic::Steps, "causeSteps"},
+        {CauseTopic::Symptoms, "causeSymptoms"},        {CauseTopic::LogLines, "causeLogLines"},
+        {CauseTopic::MoreEvidence, "causeMoreEvidence"}};
+    return QLatin1String(names.value(topic));
 }
 
 /// The facts, signatures and checks that a condition reads.
@@ -81,7 +137,7 @@ QStringList measurementsOf(const DiagnosisContext &context, const DismissedCause
     for (const Evidence &piece : cause.against.mid(0, kMaxMeasurements)) {
         const Quote quote = context.words.quote(piece);
         const auto check = std::ranges::find_if(related, [&](const Finding *finding) {
-            return std::ranges::count(finding->evidence, piece.source, &Evidence::source) > 0;
+            return std::ranges::contains(finding->evidence, piece.source, &Evidence::source);
         });
         if (quote.what != context.words.probeTitle(piece.source.probe)) {
             values << quote.what;
@@ -128,58 +184,27 @@ DetailPage CauseDetails::page(const DiagnosisContext &context, const DetailLink 
 
 DetailPage CauseDetails::causePage(const DiagnosisContext &context, const ReportedCause &cause)
 {
-    const QString node = cause.nodes.value(0);
-    QVector<DetailRow> about{
+    DetailPage page{tr("Cause details"), {}};
+    for (const CauseSection &section : explanationOf(cause, *context.phrases)) {
+        DetailGroup group{objectNameOf(section.topic), section.title};
+        group.isFolded = section.topic > CauseTopic::Steps;
+        // The rows of these two topics link to components and evidence, which blocks cannot.
+        if (section.topic == CauseTopic::Chain) {
+            group.rows = chainRows(context, cause);
+        } else if (section.topic == CauseTopic::Symptoms) {
+            group.rows = remarkRows(context, cause.follows);
+        } else {
+            for (const Block &block : section.blocks) {
+                group.rows += blockRows(context, cause.nodes.value(0), block);
+            }
+        }
+        page.groups << group;
+    }
+    const QString place = context.words.on(context.words.componentName(cause.component), cause.nodes);
+    page.groups.first().rows.prepend(
         {.title = cause.sentence,
-         .detail = dotSeparated({withCapital(cause.confidenceText),
-                                 context.words.on(context.words.componentName(cause.component), cause.nodes),
-                                 cause.explains})}};
-    for (const FaultRow &row : cause.faultRows) {
-        about << DetailRow{.title = row.label, .detail = row.value, .isTabular = true};
-    }
-    if (!cause.why.isEmpty()) {
-        about << DetailRow{.detail = cause.why};
-    }
-    QVector<DetailRow> chain;
-    if (const ReportedCause leading = context.narrative.causes.value(0);
-        leading.id == cause.id && leading.nodes == cause.nodes) {
-        for (const ChainStep &step : chainSteps(context.diagnosis, *context.phrases)) {
-            chain << DetailRow{.number = step.number,
-                               .title = step.text,
-                               .detail = step.detail == step.text ? QString() : step.detail,
-                               .link = DetailLink::to(step.source)};
-        }
-    }
-    if (chain.isEmpty()) { // the graph does not number this chain
-        for (const Remark &link : cause.chain) {
-            chain.prepend({.title = link.place, .detail = link.says});
-        }
-    }
-    QVector<DetailRow> steps;
-    for (const ReportedStep &step : cause.steps) {
-        steps << DetailRow{.number = int(steps.size()) + 1,
-                           .title = step.text,
-                           .detail = step.risk,
-                           .command = context.command(node, step.command)};
-    }
-    const bool isConfirmed = cause.confidence == Confidence::Confirmed;
-    return {tr("Cause details"),
-            {{QStringLiteral("causeSummary"), {}, about},
-             {QStringLiteral("causeChain"), tr("Causal chain"), chain},
-             {QStringLiteral("causeEvidence"), isConfirmed ? tr("Evidence") : tr("Supporting evidence"),
-              quoteRows(cause.proof)},
-             {QStringLiteral("causeConflicts"), tr("Conflicting evidence"), quoteRows(cause.against)},
-             {QStringLiteral("causeSteps"), isConfirmed ? tr("How to fix") : tr("Fix, if confirmed"), steps},
-             {QStringLiteral("causeSymptoms"),
-              tr("Symptoms a fix should resolve"),
-              remarkRows(context, cause.follows),
-              {},
-              true},
-             {QStringLiteral("causeMoreEvidence"),
-              tr("Additional evidence"),
-              quoteRows(cause.extraEvidence),
-              {},
-              true}}};
+         .detail = dotSeparated({withCapital(cause.confidenceText), place, cause.explains})});
+    return page;
 }
 
 int CauseDetails::ruledOutCount(const Diagnosis &diagnosis)
@@ -209,7 +234,7 @@ DetailPage CauseDetails::ruledOutPage(const DiagnosisContext &context)
     std::ranges::stable_partition(dismissed, isRuledOut);
     QSet<QString> listed;
     for (DismissedCause &cause : dismissed) {
-        if (listed.contains(cause.id) || std::ranges::count(causes, cause.id, &CauseVerdict::id) > 0) {
+        if (listed.contains(cause.id) || std::ranges::contains(causes, cause.id, &CauseVerdict::id)) {
             continue;
         }
         listed << cause.id;

@@ -159,7 +159,7 @@ void FindingsPanel::focusSearch()
 void FindingsPanel::updateCount()
 {
     const bool calm = m_model->rowCount() > 0 && m_filter->rowCount() == 0 && m_field->text().isEmpty();
-    m_count->setText(calm ? tr("No issues found")
+    m_count->setText(calm ? tr("No failed checks")
                           : tr("%1 of %2").arg(m_filter->rowCount()).arg(m_model->rowCount()));
 }
 

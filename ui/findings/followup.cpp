@@ -90,7 +90,7 @@ void FollowUp::start()
             m_isBlankAnswer = found.isBlankAnswer;
             m_isResuming = true;
             const QString path = m_investigation.filePath();
-            m_investigation.resume(*found.opened);
+            m_investigation.resume(*found.opened, path);
             if (path.isEmpty()) {
                 emit caseExtended();
             } else {

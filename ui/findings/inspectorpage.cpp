@@ -51,7 +51,7 @@ QVector<DetailRow> InspectorPage::otherIssues(const DiagnosisContext &context)
         return finding.health == Health::Degraded
             && std::ranges::any_of(narrative.otherIssues, [&](const ReportedCause &issue) {
                    return issue.nodes.contains(finding.node)
-                       && std::ranges::count(issue.follows, finding.says, &Remark::says) > 0;
+                       && std::ranges::contains(issue.follows, finding.says, &Remark::says);
                });
     });
     return CauseDetails::remarkRows(context, findings) + rows;

@@ -6,6 +6,9 @@
 #include "core/lists.h"
 #include "fixes/causedelegate.h"
 #include "fixes/causelistmodel.h"
+#include "fixes/change/changeform.h"
+#include "fixes/change/changerequests.h"
+#include "fixes/change/proposalspanel.h"
 #include "fixes/fixcard.h"
 #include "fixes/fixlayout.h"
 #include "fixes/planmarkdown.h"
@@ -17,6 +20,7 @@
 #include "fixes/stepssidebar.h"
 #include "fixes/unfinishedbar.h"
 #include "knowledge/probeofcommand.h"
+#include "remedy/resources/resource.h"
 #include "report/summary/manualsteps.h"
 #include "session/investigation.h"
 #include "shared/currentnarrative.h"
@@ -44,11 +48,32 @@
 
 namespace gordian::ui {
 
+namespace {
+
+/// Without the question that stands in for the editor in a terminal.
+QVector<Fix> fixesWithCards(const CauseVerdict &cause)
+{
+    QVector<Fix> fixes = cause.fixes;
+    fixes.removeIf([&](const Fix &fix) {
+        return cause.editor && !fix.changes.isEmpty()
+            && std::ranges::contains(fix.options, false, &FixOption::isSecret);
+    });
+    return fixes;
+}
+
+bool endsInEditor(const CauseVerdict &cause)
+{
+    return cause.editor && !cause.isRecoveryNext && fixesWithCards(cause).isEmpty();
+}
+
+} // namespace
+
 FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Language &language, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),
       m_language(language),
       m_presenter(new FixRunPresenter(fixRunner, investigation, language, this)),
+      m_changes(new ChangeRequests(investigation, *m_presenter, language, this)),
       m_model(new CauseListModel(this)),
       m_unfinished(new UnfinishedBar(*m_presenter, this)),
       m_fixRun(new FixRunPanel(*m_presenter, this)),
@@ -103,7 +128,13 @@ void FixesPage::buildUi()
     m_stack->addWidget(work);
     m_stack->addWidget(m_fixRun);
     auto *outer = columnLayout(this, 0);
-    outer->addWidget(m_stack, 1);
+    auto *proposals = new ProposalsPanel(m_investigation, *m_presenter, *m_changes, m_language, this);
+    connect(proposals, &ProposalsPanel::arrived, this, &FixesPage::proposalArrived);
+    connect(proposals, &ProposalsPanel::emptied, this, &FixesPage::proposalsSettled);
+    auto *both = columnLayout(kSpaceSm);
+    both->addWidget(proposals, 2);
+    both->addWidget(m_stack, 3);
+    outer->addLayout(both, 1);
     auto *rollback = new RollbackBar(*m_presenter, this);
     connect(&m_investigation, &Investigation::nodesChanged, rollback, &RollbackBar::refresh);
     connect(rollback, &RollbackBar::recoveryRequested, this, &FixesPage::chooseRecoveryForCause);
@@ -153,6 +184,7 @@ QWidget *FixesPage::buildPlan()
     column->addWidget(m_why);
     column->addSpacing(kSpaceXs);
     column->addWidget(m_nodes, 0, Qt::AlignLeft);
+    column->addWidget(buildEditor());
     column->addWidget(m_steps);
     column->addWidget(m_copy, 0, Qt::AlignLeft);
     column->addStretch(1);
@@ -161,6 +193,52 @@ QWidget *FixesPage::buildPlan()
     m_plan->setObjectName(QStringLiteral("fixSteps"));
     panel->body()->addWidget(m_plan);
     return panel;
+}
+
+QWidget *FixesPage::buildEditor()
+{
+    m_editorCard = new QFrame(this);
+    m_editorCard->setObjectName(QStringLiteral("changeCard"));
+    makeCard(m_editorCard);
+    columnLayout(m_editorCard, 0, {kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd});
+    m_editorCard->hide();
+    return m_editorCard;
+}
+
+// Created on first use: its highlighter loads the syntax definitions.
+void FixesPage::showEditor(const CauseVerdict &cause)
+{
+    m_editorCard->setVisible(endsInEditor(cause));
+    if (!cause.editor || !endsInEditor(cause)) {
+        return;
+    }
+    if (!m_editor) {
+        m_editor = new ChangeForm(m_investigation, m_language, ChangeForm::Place::Page, m_editorCard);
+        m_editorCard->layout()->addWidget(m_editor);
+        connect(m_editor, &ChangeForm::previewRequested, this, [this](const Change &change) {
+            m_editor->showMistake(m_changes->preview(change, chosen()));
+        });
+    }
+    m_editor->setEditor(*cause.editor);
+}
+
+void FixesPage::addChangeButton(const CauseVerdict &cause)
+{
+    const ObjectRef &object = cause.editor ? cause.editor->draft.object : cause.fault.object;
+    if (endsInEditor(cause) || object.name.isEmpty() || operationsOn(object.kind).isEmpty()) {
+        return;
+    }
+    auto *row = new QWidget(m_steps);
+    auto *button = new QPushButton(tr("Change…"), row);
+    button->setObjectName(QStringLiteral("changeCause"));
+    auto *name = new ElidedLabel(row);
+    name->setText(safeText(object.name));
+    button->setAccessibleName(tr("Change %1").arg(name->text()));
+    connect(button, &QPushButton::clicked, this, [this, cause] { m_changes->editFor(cause); });
+    auto *layout = rowLayout(row, kSpaceSm, {0, 0, 0, kSpaceSm});
+    layout->addWidget(button);
+    layout->addWidget(name, 1);
+    m_stepRows->addWidget(row);
 }
 
 void FixesPage::connectSignals()
@@ -196,6 +274,7 @@ void FixesPage::connectSignals()
 void FixesPage::connectFixRun()
 {
     connect(m_presenter, &FixRunPresenter::changed, this, &FixesPage::showFixRun);
+    connect(m_changes, &ChangeRequests::previewed, this, &FixesPage::fixRunResumed);
     connect(m_unfinished, &UnfinishedBar::runResumed, this, &FixesPage::fixRunResumed);
     connect(m_presenter, &FixRunPresenter::clusterChanged, this, [this] { emit rediagnoseRequested({}); });
     connect(m_presenter, &FixRunPresenter::applied, this, &FixesPage::watchRequested);
@@ -260,7 +339,7 @@ void FixesPage::showCause(const QString &cause, const QString &node)
 {
     const auto offer = std::ranges::find_if(std::as_const(m_offers), [&](const CauseItem &each) {
         return each.id == cause
-            && (node.isEmpty() || std::ranges::count(each.verdicts, node, &CauseVerdict::node) > 0);
+            && (node.isEmpty() || std::ranges::contains(each.verdicts, node, &CauseVerdict::node));
     });
     if (offer != m_offers.cend()) {
         // The result of an earlier fix would hide it.
@@ -271,6 +350,13 @@ void FixesPage::showCause(const QString &cause, const QString &node)
         m_node = node;
         m_list->setCurrentIndex(m_model->index(int(offer - m_offers.cbegin())));
         showSelected();
+    }
+}
+
+void FixesPage::showProposals()
+{
+    if (m_presenter->phase() == FixRunPresenter::Phase::Ended) {
+        m_presenter->close();
     }
 }
 
@@ -348,6 +434,7 @@ void FixesPage::showSelected()
 void FixesPage::showSteps(const CauseVerdict &cause)
 {
     discardWidgets(*m_stepRows);
+    showEditor(cause);
     showFixes(cause);
     int number = 0;
     const NodeRecord *record = connectedNodes(m_investigation).contains(cause.node)
@@ -366,7 +453,7 @@ void FixesPage::showSteps(const CauseVerdict &cause)
                     });
         }
     }
-    if (cause.steps.isEmpty()) {
+    if (cause.steps.isEmpty() && !cause.editor) {
         auto *none = new TextLabel(FontRole::Body, m_steps);
         none->setText(tr("No fix steps for this cause yet. See Diagnosis for evidence and references."));
         m_stepRows->addWidget(none);
@@ -395,10 +482,11 @@ void FixesPage::showFixes(const CauseVerdict &cause)
                                        : chooseRecoveryForCause();
         });
     }
-    for (const Fix &fix : cause.fixes) {
+    for (const Fix &fix : fixesWithCards(cause)) {
         connect(addCard(fix), &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
     }
-    if ((cause.isRecoveryNext || !cause.fixes.isEmpty()) && !cause.steps.isEmpty()) {
+    addChangeButton(cause);
+    if ((cause.isRecoveryNext || !cause.fixes.isEmpty() || cause.editor) && !cause.steps.isEmpty()) {
         auto *byHand = new TextLabel(FontRole::Title, m_steps);
         byHand->setContentsMargins(0, kSpaceMd, 0, kSpaceSm);
         byHand->setText(cause.node.isEmpty()

@@ -26,6 +26,8 @@ class FixRunner;
 namespace gordian::ui {
 
 class CauseListModel;
+class ChangeForm;
+class ChangeRequests;
 class EmptyState;
 class Language;
 class FixRunPanel;
@@ -46,6 +48,9 @@ public:
     /// Unfinished fixes, shown by the window above all pages.
     QWidget *unfinishedBar() const;
 
+    /// Changes and reverts that other pages ask for.
+    ChangeRequests &changes() const { return *m_changes; }
+
     /// For a cause not in the list.
     void previewFixRun(const CauseVerdict &cause, const Fix &fix);
     /// Asks for the options, starting with the `known` ones, and then previews it. Works from any page.
@@ -53,12 +58,16 @@ public:
 
 public slots:
     void showCause(const QString &cause, const QString &node);
+    /// Closes the result of a fix, which would hide them.
+    void showProposals();
     /// The whole plan of the chosen cause, for a ticket.
     void copyAsMarkdown() const;
 
 signals:
     void connectRequested();
     void reportRequested();
+    void proposalArrived();
+    void proposalsSettled(); ///< none waits any longer
     void collectAgainRequested();
     void showEvidenceRequested(const QString &node);
     /// An unfinished fix is resumed, or a fix requested elsewhere is previewed.
@@ -75,6 +84,7 @@ protected:
 private:
     void buildUi();
     QWidget *buildPlan();
+    QWidget *buildEditor();
     void connectSignals();
     void connectFixRun();
     void retranslate();
@@ -83,6 +93,8 @@ private:
     void showSelected();
     void showSteps(const CauseVerdict &cause);
     void showFixes(const CauseVerdict &cause);
+    void showEditor(const CauseVerdict &cause);
+    void addChangeButton(const CauseVerdict &cause);
     void showFixRun();
     void chooseRecoveryForCause();
     void preview(const QString &fix);
@@ -92,6 +104,7 @@ private:
     Investigation &m_investigation;
     Language &m_language;
     FixRunPresenter *m_presenter;
+    ChangeRequests *m_changes;
     CauseListModel *m_model;
     UnfinishedBar *m_unfinished;
     FixRunPanel *m_fixRun;
@@ -106,6 +119,8 @@ private:
     Pill *m_confidence;
     TextLabel *m_title;
     TextLabel *m_why;
+    QWidget *m_editorCard = nullptr;
+    ChangeForm *m_editor = nullptr; ///< unlike the steps, it outlasts a diagnosis, with what was typed
     QWidget *m_steps = nullptr;
     QVBoxLayout *m_stepRows = nullptr;
     QPushButton *m_copy;

@@ -63,7 +63,7 @@ void StepsSidebar::setCause(const CauseVerdict &cause, bool canCollect)
 
 void StepsSidebar::showNotice(const CauseVerdict &cause)
 {
-    const bool isManual = cause.fixes.isEmpty() && !cause.isRecoveryNext;
+    const bool isManual = cause.fixes.isEmpty() && !cause.isRecoveryNext && !cause.editor;
     // Only one primary action: the preview, if there is one.
     m_rerun->setProperty("primary", isManual);
     m_rerun->style()->unpolish(m_rerun);

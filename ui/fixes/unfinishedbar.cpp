@@ -3,7 +3,6 @@
 
 #include "fixes/unfinishedbar.h"
 
-#include "fixes/run/fixrunpresenter.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
@@ -30,13 +29,24 @@ void UnfinishedBar::refresh()
     discardWidgets(*m_lines);
     const QVector<FixRunPresenter::UnfinishedRun> all = m_presenter.unfinished();
     for (const FixRunPresenter::UnfinishedRun &each : all) {
-        addLine(each.id, each.text, each.isRollbackOnly, each.isPastRollback);
+        addLine(each);
     }
     setAccessibleName(tr("Unfinished fixes"));
     setVisible(!all.isEmpty());
 }
 
-void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollbackOnly, bool isPastRollback)
+QPushButton *UnfinishedBar::addButton(QLayout &row, const QString &name, const QString &objectName,
+                                      const QString &text)
+{
+    auto *button = new QPushButton(name, row.parentWidget());
+    button->setObjectName(objectName);
+    button->setAccessibleName(name + QStringLiteral(": ") + text);
+    button->setEnabled(!m_presenter.isBusy());
+    row.addWidget(button);
+    return button;
+}
+
+void UnfinishedBar::addLine(const FixRunPresenter::UnfinishedRun &run)
 {
     constexpr int kBadgeSize = 14;
     auto *line = new QWidget(this);
@@ -44,33 +54,31 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
     auto *badge = new HealthBadge(kBadgeSize, line);
     badge->setHealth(Health::Degraded);
     auto *label = new TextLabel(FontRole::Body, line);
-    label->setText(text);
+    label->setText(run.text);
     row->addWidget(badge);
     row->addWidget(label, 1);
-    using Way = FixRunner::Way;
-    for (const auto &[name, way] :
-         {std::pair{tr("Resume"), Way::Proceed}, std::pair{tr("Roll back…"), Way::Undo}}) {
-        if (way == Way::Proceed ? isRollbackOnly : isPastRollback) {
-            continue;
-        }
-        auto *button = new QPushButton(name, line);
-        button->setObjectName(way == Way::Proceed ? QStringLiteral("goOnRemembered")
-                                                  : QStringLiteral("undoRemembered"));
-        button->setAccessibleName(name + QStringLiteral(": ") + text);
-        button->setEnabled(!m_presenter.isBusy());
-        connect(button, &QPushButton::clicked, &m_presenter, [this, id, way = way] {
-            emit runResumed();
-            way == Way::Proceed ? m_presenter.resume(id) : m_presenter.previewRollback(id);
-        });
-        row->addWidget(button);
+    const auto offer = [&](const QString &name, const QString &objectName, const auto &act) {
+        connect(addButton(*row, name, objectName, run.text), &QPushButton::clicked, &m_presenter,
+                [this, act] {
+                    emit runResumed();
+                    act();
+                });
+    };
+    const QString id = run.id;
+    if (run.isPlanLost && m_presenter.canRecover()) {
+        offer(tr("Recover from the nodes"), QStringLiteral("recoverRemembered"),
+              [this] { m_presenter.recoverJournals(); });
     }
-    auto *leave = new QPushButton(tr("Dismiss…"), line);
+    if (!run.isPlanLost && !run.isRollbackOnly) {
+        offer(tr("Resume"), QStringLiteral("goOnRemembered"), [this, id] { m_presenter.resume(id); });
+    }
+    if (!run.isPlanLost && !run.isPastRollback) {
+        offer(tr("Roll back…"), QStringLiteral("undoRemembered"),
+              [this, id] { m_presenter.previewRollback(id); });
+    }
+    QPushButton *leave = addButton(*row, tr("Dismiss…"), QStringLiteral("leaveRemembered"), run.text);
     makeFlat(leave);
-    leave->setObjectName(QStringLiteral("leaveRemembered"));
-    leave->setAccessibleName(leave->text() + QStringLiteral(": ") + text);
-    leave->setEnabled(!m_presenter.isBusy());
-    connect(leave, &QPushButton::clicked, this, [this, id, text] { confirmDismissal(id, text); });
-    row->addWidget(leave);
+    connect(leave, &QPushButton::clicked, this, [this, run] { confirmDismissal(run.id, run.text); });
     m_lines->addWidget(line);
 }
 

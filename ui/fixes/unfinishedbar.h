@@ -5,13 +5,14 @@
 // Unfinished fixes, including those from earlier runs, one row each with its actions, shown above every page.
 // Created by the Fix page; GUI thread.
 
+#include "fixes/run/fixrunpresenter.h"
+
 #include <QFrame>
 
+class QPushButton;
 class QVBoxLayout;
 
 namespace gordian::ui {
-
-class FixRunPresenter;
 
 class UnfinishedBar : public QFrame {
     Q_OBJECT
@@ -27,7 +28,8 @@ signals:
     void runResumed();
 
 private:
-    void addLine(const QString &id, const QString &text, bool isRollbackOnly, bool isPastRollback);
+    void addLine(const FixRunPresenter::UnfinishedRun &run);
+    QPushButton *addButton(QLayout &row, const QString &name, const QString &objectName, const QString &text);
     void confirmDismissal(const QString &id, const QString &text);
 
     FixRunPresenter &m_presenter;

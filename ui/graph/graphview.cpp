@@ -170,7 +170,7 @@ void GraphView::setCurrent(const QString &vertex)
 {
     const GraphBox *box = m_plan.content.box(vertex);
     if (box && box->isReached
-        && std::ranges::count(std::as_const(m_plan.cards), vertex, &GraphCard::id) == 0) {
+        && !std::ranges::contains(std::as_const(m_plan.cards), vertex, &GraphCard::id)) {
         showGroup(m_plan.content.path.contains(vertex) ? QString() : box->node);
     }
     const QRectF place = m_picture.placeOf(vertex);

@@ -13,86 +13,20 @@
 
 namespace gordian::ui {
 
-class MatchModel : public QAbstractTableModel {
-public:
-    enum Column { NodeColumn, SourceColumn, TextColumn, ColumnCount };
-    struct Row {
-        int source = 0;
-        LogMatch match;
-    };
-
-    using QAbstractTableModel::QAbstractTableModel;
-
-    void setMatches(const QVector<LogSource> &sources, const QVector<SourceMatches> &matches)
-    {
-        beginResetModel();
-        m_sources = sources;
-        m_rows.clear();
-        for (int source = 0; source < matches.size(); ++source) {
-            for (const LogMatch &match : matches.at(source).listed) {
-                m_rows.append({source, match});
-            }
-        }
-        endResetModel();
-    }
-    const QVector<Row> &rows() const { return m_rows; }
-    MatchExcerpt excerpt(int row) const
-    {
-        return excerptOf(m_sources.at(m_rows.at(row).source), m_rows.at(row).match);
-    }
-
-    int rowCount(const QModelIndex &parent = {}) const override
-    {
-        return parent.isValid() ? 0 : int(m_rows.size());
-    }
-    int columnCount(const QModelIndex &parent) const override { return parent.isValid() ? 0 : ColumnCount; }
-    QVariant data(const QModelIndex &index, int role) const override
-    {
-        if (!index.isValid()) {
-            return {};
-        }
-        switch (role) {
-        case Qt::DisplayRole:
-            return text(index);
-        case Qt::ToolTipRole:
-            return safeToolTip(text(index));
-        case Qt::FontRole:
-            return fontFor(index.column() == TextColumn ? FontRole::Mono : FontRole::Small);
-        case Qt::ForegroundRole:
-            return index.column() == SourceColumn ? tokens().secondaryText : QVariant();
-        default:
-            return {};
-        }
-    }
-
-private:
-    QString text(const QModelIndex &index) const
-    {
-        if (index.column() == TextColumn) {
-            const MatchExcerpt parts = excerpt(index.row());
-            return parts.before + parts.match + parts.after;
-        }
-        const Row &row = m_rows.at(index.row());
-        const LogSource &source = m_sources.at(row.source);
-        return index.column() == NodeColumn ? source.nodeName
-                                            : QString(source.title + u':' + QString::number(row.match.line));
-    }
-
-    QVector<LogSource> m_sources;
-    QVector<Row> m_rows;
-};
-
 namespace {
+
+enum MatchColumn { MatchNode, MatchSource, MatchText, MatchColumnCount };
+constexpr int kExcerptRole = Qt::UserRole;
 
 /// Highlights the match and elides the line around it.
 class ExcerptDelegate : public RowTableDelegate {
 public:
-    explicit ExcerptDelegate(MatchModel *model) : RowTableDelegate(model), m_model(model) { }
+    using RowTableDelegate::RowTableDelegate;
 
 protected:
     void paintContent(QPainter &painter, const QStyleOptionViewItem &cell) const override
     {
-        const MatchExcerpt parts = m_model->excerpt(cell.index.row());
+        const auto parts = cell.index.data(kExcerptRole).value<MatchExcerpt>();
         const QFontMetricsF metrics(cell.font);
         QRectF area = cell.rect.adjusted(0, kSpaceXs + 2, -kSpaceSm, -kSpaceXs - 2);
         const qreal matchWidth = metrics.horizontalAdvance(parts.match);
@@ -108,23 +42,18 @@ protected:
         painter.drawText(area, kFlags,
                          metrics.elidedText(parts.match + parts.after, Qt::ElideRight, area.width()));
     }
-
-private:
-    const MatchModel *m_model;
 };
 
 } // namespace
 
 MatchList::MatchList(QWidget *parent)
     : Panel(parent),
-      m_model(new MatchModel(this)),
       m_table(new RowTable(this)),
       m_note(makeMutedLabel(FontRole::Small, this))
 {
     setObjectName(QStringLiteral("logResults"));
     m_table->setObjectName(QStringLiteral("logMatches"));
-    m_table->setModel(m_model);
-    m_table->setItemDelegateForColumn(MatchModel::TextColumn, new ExcerptDelegate(m_model));
+    m_table->setItemDelegateForColumn(MatchText, new ExcerptDelegate(this));
     m_table->setColumnWidths({10, 24, 0});
     m_table->horizontalHeader()->hide();
     m_note->setObjectName(QStringLiteral("logResultsNote"));
@@ -134,15 +63,45 @@ MatchList::MatchList(QWidget *parent)
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this](const QItemSelection &selected) {
                 if (!selected.isEmpty()) {
-                    const MatchModel::Row row = m_model->rows().at(selected.first().top());
+                    const Row row = m_rows.at(selected.first().top());
                     emit matchSelected(row.source, row.match.line);
                 }
             });
 }
 
+QVariant MatchList::describe(const LogSource &source, const LogMatch &match, int column, int role)
+{
+    switch (role) {
+    case Qt::DisplayRole:
+        if (column == MatchText) {
+            const MatchExcerpt parts = excerptOf(source, match);
+            return QString(parts.before + parts.match + parts.after);
+        }
+        return column == MatchNode ? source.nodeName
+                                   : QString(source.title + u':' + QString::number(match.line));
+    case kExcerptRole:
+        return QVariant::fromValue(excerptOf(source, match));
+    case Qt::FontRole:
+        return fontFor(column == MatchText ? FontRole::Mono : FontRole::Small);
+    case Qt::ForegroundRole:
+        return column == MatchSource ? tokens().secondaryText : QVariant();
+    default:
+        return {};
+    }
+}
+
 void MatchList::setMatches(const QVector<LogSource> &sources, const QVector<SourceMatches> &matches)
 {
-    m_model->setMatches(sources, matches);
+    m_rows.clear();
+    for (int source = 0; source < matches.size(); ++source) {
+        for (const LogMatch &match : matches.at(source).listed) {
+            m_rows.append({source, match});
+        }
+    }
+    const auto cell = [sources, rows = m_rows](int row, int column, int role) {
+        return describe(sources.at(rows.at(row).source), rows.at(row).match, column, role);
+    };
+    m_table->resetRows({QStringList(qsizetype(MatchColumnCount)), m_rows.size(), cell});
     int lines = 0;
     int matchingSources = 0;
     for (const SourceMatches &found : matches) {
@@ -156,18 +115,17 @@ void MatchList::setMatches(const QVector<LogSource> &sources, const QVector<Sour
             ? tr("Only the last %1 matches of each source are listed. Refine the search to see earlier ones.")
                   .arg(kMaxMatchesPerSource)
             : tr("Only collected data is searched. The logs on the nodes can contain more."));
-    m_note->setVisible(lines == 0 || lines > m_model->rowCount());
+    m_note->setVisible(lines == 0 || lines > m_rows.size());
     m_note->setAlignment(lines > 0 ? Qt::AlignLeft : Qt::AlignCenter);
     m_table->setVisible(lines > 0);
-    m_table->setColumnHidden(MatchModel::NodeColumn,
-                             sources.isEmpty() || sources.first().node == sources.last().node);
+    m_table->setColumnHidden(MatchNode, sources.isEmpty() || sources.first().node == sources.last().node);
     m_table->setAccessibleName(tr("Search results"));
 }
 
 bool MatchList::selectSource(int source)
 {
-    const auto &rows = m_model->rows();
-    const auto found = std::ranges::lower_bound(rows, source, {}, &MatchModel::Row::source);
+    const QVector<Row> &rows = m_rows;
+    const auto found = std::ranges::lower_bound(rows, source, {}, &Row::source);
     if (found == rows.cend() || found->source != source) {
         return false;
     }
@@ -178,7 +136,7 @@ bool MatchList::selectSource(int source)
 
 void MatchList::step(int rows)
 {
-    if (const int count = m_model->rowCount(); count > 0) {
+    if (const int count = int(m_rows.size()); count > 0) {
         const QModelIndex current = m_table->currentIndex();
         select(current.isValid() ? (current.row() + rows + count) % count : 0);
     }
@@ -186,7 +144,7 @@ void MatchList::step(int rows)
 
 void MatchList::select(int row)
 {
-    m_table->selectionModel()->setCurrentIndex(m_model->index(row, MatchModel::TextColumn),
+    m_table->selectionModel()->setCurrentIndex(m_table->model()->index(row, MatchText),
                                                QItemSelectionModel::ClearAndSelect
                                                    | QItemSelectionModel::Rows);
 }

@@ -9,7 +9,6 @@
 
 namespace gordian::ui {
 
-class MatchModel;
 class RowTable;
 
 class MatchList : public Panel {
@@ -29,9 +28,15 @@ signals:
     void matchSelected(int source, int line);
 
 private:
+    struct Row {
+        int source = 0;
+        LogMatch match;
+    };
+
+    static QVariant describe(const LogSource &source, const LogMatch &match, int column, int role);
     void select(int row);
 
-    MatchModel *m_model;
+    QVector<Row> m_rows;
     RowTable *m_table;
     TextLabel *m_note;
 };

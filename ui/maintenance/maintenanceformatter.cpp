@@ -423,7 +423,7 @@ MaintenanceSection MaintenanceFormatter::schedule() const
                  {{ActionKind::Unsilence, tr("Unsilence"), silence.finding}}});
         }
     }
-    if (std::ranges::count(findings, false, &CheckFinding::isOutage) > 0) {
+    if (std::ranges::contains(findings, false, &CheckFinding::isOutage)) {
         section.rows.append({{}, tr("Silence a finding…"), {}, {}, {{ActionKind::Silence}}});
     }
     return section;

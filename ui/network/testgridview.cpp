@@ -13,7 +13,6 @@
 #include <QHeaderView>
 #include <QPainter>
 #include <QScrollBar>
-#include <QStyledItemDelegate>
 
 #include <algorithm>
 
@@ -84,81 +83,23 @@ protected:
 
 } // namespace
 
-class TestGridView::Model : public QAbstractTableModel {
-public:
-    using QAbstractTableModel::QAbstractTableModel;
-
-    const TestGrid &grid() const { return m_grid; }
-    void setGrid(const TestGrid &shown)
-    {
-        beginResetModel();
-        m_grid = shown;
-        endResetModel();
-    }
-    int rowCount(const QModelIndex &parent) const override
-    {
-        return parent.isValid() ? 0 : int(m_grid.rows.size());
-    }
-    int columnCount(const QModelIndex &parent) const override
-    {
-        return parent.isValid() ? 0 : int(m_grid.columns.size());
-    }
-
-    QVariant data(const QModelIndex &index, int role) const override
-    {
-        const ReportedTest test = m_grid.cells.value({index.row(), index.column()});
-        const auto description = [&] {
-            return test.title.isEmpty() ? TestGridView::tr("Not tested")
-                                        : QString(test.title + u'\n' + test.result);
-        };
-        switch (role) {
-        case Qt::DisplayRole:
-            return test.status;
-        case Qt::AccessibleTextRole:
-            return safeText(description());
-        case Qt::ToolTipRole:
-            return safeToolTip(description());
-        case kCellHealthRole:
-            return int(test.health);
-        default:
-            return {};
-        }
-    }
-
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override
-    {
-        const QString text = (orientation == Qt::Horizontal ? m_grid.columns : m_grid.rows).value(section);
-        if (role == Qt::ToolTipRole) {
-            return safeToolTip(text);
-        }
-        return role == Qt::DisplayRole ? QVariant(safeText(text)) : QVariant();
-    }
-
-private:
-    TestGrid m_grid;
-};
-
 TestGridView::TestGridView(const QString &name, QWidget *parent)
-    : QTableView(parent),
-      m_model(new Model(this)),
+    : RowTable(parent),
       m_corner(makeMutedLabel(FontRole::Small, this))
 {
     setObjectName(name);
+    setProperty("rows", false);
     setProperty("matrix", true);
     setHorizontalHeader(new TestGridHeader(Qt::Horizontal, this));
     setVerticalHeader(new TestGridHeader(Qt::Vertical, this));
     m_corner->setWordWrap(false);
-    setModel(m_model);
     setItemDelegate(new TestCellDelegate(this));
     setFrameShape(NoFrame);
-    setShowGrid(false);
     setCornerButtonEnabled(false);
-    setTabKeyNavigation(false);
-    setSelectionMode(SingleSelection);
+    setSelectionBehavior(SelectItems);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     for (QHeaderView *header : {horizontalHeader(), verticalHeader()}) {
         header->setSectionResizeMode(QHeaderView::Fixed);
-        header->setSectionsClickable(false);
         connect(selectionModel(), &QItemSelectionModel::selectionChanged, header->viewport(),
                 qOverload<>(&QWidget::update));
         useFont(header, FontRole::Small);
@@ -172,14 +113,28 @@ TestGridView::TestGridView(const QString &name, QWidget *parent)
             });
 }
 
-const TestGrid &TestGridView::grid() const
-{
-    return m_model->grid();
-}
-
 void TestGridView::setGrid(const TestGrid &grid)
 {
-    m_model->setGrid(grid);
+    const auto describe = [cells = grid.cells](int row, int column, int role) -> QVariant {
+        const ReportedTest test = cells.value({row, column});
+        const auto description = [&] {
+            return test.title.isEmpty() ? tr("Not tested") : QString(test.title + u'\n' + test.result);
+        };
+        switch (role) {
+        case Qt::DisplayRole:
+            return test.status;
+        case Qt::AccessibleTextRole:
+            return safeText(description());
+        case Qt::ToolTipRole:
+            return safeToolTip(description());
+        case kCellHealthRole:
+            return int(test.health);
+        default:
+            return {};
+        }
+    };
+    m_grid = grid;
+    resetRows({grid.columns, grid.rows.size(), describe, grid.rows});
     setAccessibleName(grid.title);
     setAccessibleDescription(grid.detail);
     measure();
@@ -187,7 +142,7 @@ void TestGridView::setGrid(const TestGrid &grid)
 
 void TestGridView::selectCell(std::pair<int, int> cell)
 {
-    selectionModel()->setCurrentIndex(m_model->index(cell.first, cell.second),
+    selectionModel()->setCurrentIndex(model()->index(cell.first, cell.second),
                                       QItemSelectionModel::ClearAndSelect);
     scrollTo(currentIndex());
 }
@@ -204,34 +159,26 @@ void TestGridView::measure()
     };
     QStringList statuses = mapped(grid().cells, &ReportedTest::status);
     statuses.removeDuplicates();
-    m_cellWidth = std::max(widest(statuses) + metrics.ascent() + kSpaceXs, widest(grid().columns));
+    const int cellWidth = std::max(widest(statuses) + metrics.ascent() + kSpaceXs, widest(grid().columns));
     const int labelWidth = widest(grid().rows + QStringList{grid().corner}) + kSpaceXs;
     verticalHeader()->setFixedWidth(labelWidth);
     m_corner->setText(grid().corner);
     m_corner->setGeometry(kSpaceXs, 0, labelWidth - kSpaceXs, horizontalHeader()->sizeHint().height());
     verticalHeader()->setDefaultSectionSize(metrics.height() + kSpaceMd + 2);
     updateGeometries(); // the table does not notice the new width of its header
-    fitColumns();
-    updateGeometry();
-}
-
-void TestGridView::fitColumns()
-{
-    const int columns = std::max(1, int(grid().columns.size()));
-    horizontalHeader()->setDefaultSectionSize(std::max(m_cellWidth, viewport()->width() / columns));
+    requestSize(QVector<int>(grid().columns.size(), cellWidth), kVisibleGridRows);
 }
 
 QSize TestGridView::sizeHint() const
 {
-    const int rows = std::min(kVisibleGridRows, int(grid().rows.size()));
-    return {verticalHeader()->minimumWidth() + m_cellWidth * int(grid().columns.size()),
-            horizontalHeader()->sizeHint().height() + rows * verticalHeader()->defaultSectionSize()
-                + horizontalScrollBar()->sizeHint().height()};
+    // The scroll bar takes the place of the margin below the rows.
+    return RowTable::sizeHint()
+        + QSize(verticalHeader()->minimumWidth(), horizontalScrollBar()->sizeHint().height() - kSpaceSm);
 }
 
 void TestGridView::changeEvent(QEvent *event)
 {
-    QTableView::changeEvent(event);
+    RowTable::changeEvent(event);
     if (event->type() == QEvent::FontChange) {
         measure();
     }
@@ -239,8 +186,7 @@ void TestGridView::changeEvent(QEvent *event)
 
 void TestGridView::resizeEvent(QResizeEvent *event)
 {
-    fitColumns();
-    QTableView::resizeEvent(event);
+    RowTable::resizeEvent(event);
     scrollTo(currentIndex());
 }
 

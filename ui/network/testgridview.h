@@ -5,21 +5,20 @@
 // A matrix of test results. Only the visible cells are painted. Owned by its parent; GUI thread.
 
 #include "report/summary/networksummary.h"
-
-#include <QTableView>
+#include "shared/rowtable.h"
 
 namespace gordian::ui {
 
 class TextLabel;
 
-class TestGridView : public QTableView {
+class TestGridView : public RowTable {
     Q_OBJECT
 
 public:
     TestGridView(const QString &name, QWidget *parent);
 
     void setGrid(const TestGrid &grid);
-    const TestGrid &grid() const;
+    const TestGrid &grid() const { return m_grid; }
     void selectCell(std::pair<int, int> cell);
     QSize sizeHint() const override;
 
@@ -31,13 +30,10 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    class Model;
     void measure();
-    void fitColumns();
 
-    Model *m_model;
+    TestGrid m_grid;
     TextLabel *m_corner;
-    int m_cellWidth = 0;
 };
 
 } // namespace gordian::ui

@@ -3,9 +3,11 @@
 
 #include "overview/overviewformatter.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "core/text/join.h"
 #include "core/text/sentences.h"
+#include "remedy/resources/resource.h"
 
 #include <algorithm>
 
@@ -269,6 +271,42 @@ TableRow OverviewFormatter::settingRow(const ComparedSetting &setting)
     return row;
 }
 
+QString OverviewFormatter::idOfNode(const QString &name) const
+{
+    const NodeOverview *node = findBy(m_overview.nodes, name, &NodeOverview::name);
+    return node ? node->id : QString();
+}
+
+/// By their labels. A node that has a value also has its object, so one node for each value is enough.
+QHash<QString, ObjectRef> OverviewFormatter::objectsOf(const QVector<ComparedSetting> &settings) const
+{
+    QSet<QString> nodes;
+    for (const ComparedSetting &setting : settings) {
+        for (const SettingValue &value : setting.values) {
+            nodes << value.nodes.value(0);
+        }
+    }
+    QHash<QString, ObjectRef> objects;
+    for (const NodeSnapshot &node : m_overview.snapshot.nodes) {
+        for (const ObjectGroup &group : nodes.contains(node.name) ? node.groups : ObjectGroups()) {
+            const QString prefix = group.owner.isEmpty() ? QString() : QString(group.owner + u' ');
+            for (const QString &name : group.values.keys()) {
+                objects.insert(prefix + name, {group.kind, name, group.in});
+            }
+        }
+    }
+    return objects;
+}
+
+void OverviewFormatter::addChangeColumn(TableContent &table)
+{
+    table.columns.append({.title = {}, .alignment = Qt::AlignRight, .isAction = true});
+    for (TableRow &row : table.rows) {
+        row.cells.append(operationsOn(row.object.kind).isEmpty() ? TableCell()
+                                                                 : textCell(tr("Change…"), Style::Tag));
+    }
+}
+
 TableContent OverviewFormatter::drift(bool withIdentical) const
 {
     const auto &[different, identical] = m_overview.drift;
@@ -279,9 +317,13 @@ TableContent OverviewFormatter::drift(bool withIdentical) const
                                             : tr("No differences between comparable nodes.");
     table.columns = {TableColumn{table.title}};
     const QVector<ComparedSetting> shown = withIdentical ? different + identical : different;
+    const QHash<QString, ObjectRef> objects = objectsOf(shown);
     for (const ComparedSetting &setting : shown) {
-        table.rows.append(settingRow(setting));
+        TableRow &row = table.rows.emplace_back(settingRow(setting));
+        row.object = objects.value(setting.name);
+        row.objectNode = idOfNode(setting.values.last().nodes.value(0)); // it has the rarest value
     }
+    addChangeColumn(table);
     return table;
 }
 
@@ -309,8 +351,8 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
             QStringLiteral("%1: %2 → %3\n%4").arg(change.label, before, after, change.nodes.join(u", "));
         row.cells = {textCell(nodeList(change.nodes), Style::Muted) + textCell(before, Style::Code)
                      + textCell(QStringLiteral("→"), Style::Muted) + textCell(after, Style::Changed)};
-        const auto node = std::ranges::find(m_overview.nodes, change.nodes.first(), &NodeOverview::name);
-        row.node = node == m_overview.nodes.end() ? QString() : node->id;
+        row.node = row.objectNode = idOfNode(change.nodes.value(0));
+        row.object = change.object;
     }
     if (!comparison.expected.isEmpty()) {
         TableRow &row = table.rows.emplace_back();
@@ -322,6 +364,7 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
             row.toolTip += QStringLiteral("%1: %2 → %3\n").arg(change.label, change.before, change.after);
         }
     }
+    addChangeColumn(table);
     return table;
 }
 

@@ -31,6 +31,9 @@ private:
     TableSpan status(const NodeOverview &node) const;
     static TableCell memberRole(MemberRole role);
     static TableSpan timeLeft(const CertificateExpiry &certificate);
+    static void addChangeColumn(TableContent &table);
+    QString idOfNode(const QString &name) const;
+    QHash<QString, ObjectRef> objectsOf(const QVector<ComparedSetting> &settings) const;
     static TableRow settingRow(const ComparedSetting &setting);
     static QString uptime(qint64 seconds);
     static QString nodeList(const QStringList &names);

@@ -159,7 +159,7 @@ OverviewPage::OverviewPage(Investigation &investigation, Language &language, QWi
 TablePanel *OverviewPage::addPanel(const QString &name, int visibleRows)
 {
     auto *panel = new TablePanel(name, visibleRows, m_content);
-    connect(panel->table(), &OverviewTable::rowOpened, this, [this](const TableRow &row) {
+    connect(panel, &TablePanel::rowOpened, this, [this](const TableRow &row) {
         if (!row.source.isNull()) {
             emit evidenceRequested(row.source);
         } else if (!row.node.isEmpty()) {
@@ -205,11 +205,13 @@ void OverviewPage::addDriftControls()
     row->addWidget(m_baselineTime);
     m_driftFooter = m_drift->addFooter(row);
     setTabOrder(m_driftMode->findChildren<QAbstractButton *>().constLast(), m_drift->table());
+    connect(m_drift, &TablePanel::actionChosen, this,
+            [this](const TableRow &chosen) { emit editRequested(chosen.object, chosen.objectNode); });
     connect(m_driftMode, &SegmentedControl::currentChanged, this, &OverviewPage::showDrift);
     connect(m_identical, &QPushButton::clicked, this, [this] {
         m_showsIdentical = !m_showsIdentical;
         showDrift();
-        OverviewTable *table = m_drift->table();
+        RowTable *table = m_drift->table();
         table->doItemsLayout(); // updates the scroll range
         table->scrollTo(table->model()->index(int(m_overview.drift.different.size()), 0),
                         QAbstractItemView::PositionAtCenter);

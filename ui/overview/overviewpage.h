@@ -39,6 +39,7 @@ public:
 signals:
     void componentRequested(const QString &node, const QString &component); ///< no component: the node
     void evidenceRequested(const gordian::SourceRef &source);
+    void editRequested(const gordian::ObjectRef &object, const QString &node);
     void exportRequested();
     void maintenanceRequested();
 

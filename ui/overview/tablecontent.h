@@ -4,6 +4,7 @@
 
 // What a table of the Overview page shows, in one language. Texts are untrusted. Plain values; any thread.
 
+#include "core/fault.h"
 #include "core/finding.h"
 
 namespace gordian::ui {
@@ -37,6 +38,9 @@ struct TableRow {
     SourceRef source;
     QString node;
     QString component;
+    /// What the action column changes, and on which node.
+    ObjectRef object;
+    QString objectNode;
 };
 
 struct AxisTick {
@@ -49,6 +53,7 @@ struct TableColumn {
     Qt::Alignment alignment = Qt::AlignLeft;
     QVector<AxisTick> axis = {}; ///< shown instead of the title; such a column takes all spare width
     double warningShare = 0; ///< the tinted start of the axis
+    bool isAction = false; ///< the last one, without a title: its cells act on their rows
 };
 
 struct TableContent {

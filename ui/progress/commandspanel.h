@@ -7,8 +7,6 @@
 #include "report/summary/caseformatter.h"
 #include "shared/panel.h"
 
-class QStandardItemModel;
-
 namespace gordian::ui {
 
 class RowTable;
@@ -23,7 +21,6 @@ public:
                      const CaseFormatter &formatter);
 
 private:
-    QStandardItemModel *m_model;
     RowTable *m_table;
 };
 

@@ -7,6 +7,7 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/rowtable.h"
+#include "shared/style/metrics.h"
 #include "shared/summary.h"
 
 #include "report/summary/caseformatter.h"
@@ -14,7 +15,6 @@
 
 #include <QHeaderView>
 #include <QPushButton>
-#include <QStandardItemModel>
 
 #include <algorithm>
 
@@ -25,12 +25,10 @@ GapsPanel::GapsPanel(const Investigation &investigation, Language &language, QWi
       m_investigation(investigation),
       m_language(language),
       m_sudo(new QPushButton(this)),
-      m_model(new QStandardItemModel(0, 3, this)),
       m_view(new RowTable(this))
 {
     setObjectName(QStringLiteral("gaps"));
     m_view->setObjectName(QStringLiteral("gapsTable"));
-    m_view->setModel(m_model);
     m_view->setWordWrap(true);
     m_view->setColumnWidths({20, 28, 0});
     m_sudo->setObjectName(QStringLiteral("answerWithSudo"));
@@ -69,20 +67,8 @@ void GapsPanel::refresh()
     const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
                             m_investigation.knowledge()};
     const CaseFormatter words(input, m_language.phrases());
-    QVector<QStringList> rows = mapped(gaps, [&](const CoverageGap &gap) { return texts(gap, words); });
-    m_model->setHorizontalHeaderLabels({tr("Node"), tr("Command"), tr("Reason")});
-    if (rows != m_shown) {
-        m_shown = rows;
-        m_model->removeRows(0, m_model->rowCount());
-        for (const QStringList &row : std::as_const(rows)) {
-            QList<QStandardItem *> items;
-            for (const QString &text : row) {
-                items.append(new QStandardItem(text));
-                items.last()->setToolTip(safeToolTip(text));
-            }
-            m_model->appendRow(items);
-        }
-    }
+    const QVector<QStringList> rows = mapped(gaps, [&](const CoverageGap &gap) { return texts(gap, words); });
+    m_view->updateTexts({tr("Node"), tr("Command"), tr("Reason")}, rows);
     setTitle(tr("Missing data"), tr("Checks that need this data were not run"));
     m_view->setAccessibleName(accessibleName());
     m_view->setMaximumHeight(int(rows.size() + 1) * m_view->verticalHeader()->defaultSectionSize()

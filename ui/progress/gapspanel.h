@@ -8,10 +8,8 @@
 #include "shared/panel.h"
 
 #include <QStringList>
-#include <QVector>
 
 class QPushButton;
-class QStandardItemModel;
 
 namespace gordian {
 class CaseFormatter;
@@ -40,9 +38,7 @@ private:
 
     const Investigation &m_investigation;
     Language &m_language;
-    QVector<QStringList> m_shown;
     QPushButton *m_sudo;
-    QStandardItemModel *m_model;
     RowTable *m_view;
 };
 

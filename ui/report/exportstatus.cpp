@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/exportstatus.h"
 
+#include "shared/keptfile.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
@@ -52,9 +53,15 @@ void ExportStatus::showWriting(const QString &path)
     setState(State::Writing, path);
 }
 
-void ExportStatus::showWritten(const QString &path, const QString &map)
+void ExportStatus::showWritten(const QString &path, const QString &map, const QMap<QString, QString> &kept)
 {
     setState(State::Written, path, map);
+    QStringList lines = map.isEmpty() ? QStringList() : QStringList{m_mapLabel->text()};
+    for (const auto &[file, copy] : kept.asKeyValueRange()) {
+        lines << safeText(keptFileText(QFileInfo(file).fileName(), QFileInfo(copy).fileName()));
+    }
+    m_mapLabel->setText(lines.join(u'\n'));
+    m_mapLabel->setVisible(!lines.isEmpty());
 }
 
 void ExportStatus::showCopied()

@@ -5,6 +5,7 @@
 // Result of the last export, with links to it. Placed below the buttons so that its text never moves them.
 // Owned by the report page; GUI thread.
 
+#include <QMap>
 #include <QWidget>
 
 class QProgressBar;
@@ -22,8 +23,8 @@ public:
     explicit ExportStatus(QWidget *parent = nullptr);
 
     void showWriting(const QString &path);
-    /// `map` is empty unless names were replaced.
-    void showWritten(const QString &path, const QString &map);
+    /// `map` is empty unless names were replaced. `kept`: as in ReportOutcome.
+    void showWritten(const QString &path, const QString &map, const QMap<QString, QString> &kept);
     void showCopied();
     void clearStatus();
     /// The clipboard no longer matches the report.

@@ -51,7 +51,7 @@ ReportJob startJob(const Investigation &investigation, const ReportRequest &orde
                                             compares ? &earlier : nullptr},
                                 ready, outcome);
                 })
-                .map([&] { return outcome; });
+                .transform([&] { return outcome; });
         });
     });
 }
@@ -81,17 +81,25 @@ ReportJob renderForTicket(const Investigation &investigation, const ReportReques
 ReportJob renderAndWrite(const Investigation &investigation, const ReportRequest &order, ExportFormat form,
                          const QString &path)
 {
-    return startJob(investigation, order,
-                    [=](const ReportInput &input, const ExportedCase &handed, ReportOutcome &outcome) {
-                        // The dialog confirmed only the report, not the map.
-                        const Result<void> written =
-                            writeFile(path, render(input, order.options, form), OverwritePolicy::Anything);
-                        if (!written || !handed.map) {
-                            return written;
-                        }
-                        outcome.map = aliasMapPath(path);
-                        return writeFile(outcome.map, renderAliasMap(*handed.map));
-                    });
+    return startJob(
+        investigation, order,
+        [=](const ReportInput &input, const ExportedCase &handed, ReportOutcome &outcome) {
+            const auto write = [&](const QString &file, const QByteArray &bytes, OverwritePolicy replacing) {
+                return exportFile(file, bytes, replacing).transform([&](const QString &kept) {
+                    if (!kept.isEmpty()) {
+                        outcome.kept.insert(file, kept);
+                    }
+                });
+            };
+            // The dialog confirmed only the report, not the map.
+            const Result<void> written =
+                write(path, render(input, order.options, form), OverwritePolicy::Anything);
+            if (!written || !handed.map) {
+                return written;
+            }
+            outcome.map = aliasMapPath(path);
+            return write(outcome.map, renderAliasMap(*handed.map), OverwritePolicy::GordianFilesOnly);
+        });
 }
 
 } // namespace gordian::ui

@@ -32,6 +32,7 @@ struct ReportOutcome {
     QVector<DocumentPiece> preview; ///< in chunks small enough not to block the UI
     QString ticket;
     QString map; ///< file mapping pseudonyms to real names
+    QMap<QString, QString> kept; ///< the new names of edited files that were in the way, by their old ones
     QStringList warnings;
 };
 using ReportJob = QFuture<Result<ReportOutcome>>;

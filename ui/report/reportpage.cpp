@@ -12,6 +12,7 @@
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
+#include "casefile/casestore.h"
 #include "session/investigation.h"
 #include "shared/panel.h"
 #include "shared/style/colors.h"
@@ -212,7 +213,7 @@ void ReportPage::storeNotes()
 {
     const QString typed = m_notes->toPlainText().trimmed();
     m_investigation.setNotes(typed);
-    m_notesWarning->setVisible(m_investigation.currentCase().notes != typed);
+    m_notesWarning->setVisible(exportedNotes(m_investigation.currentCase()) != typed);
     if (m_previewed) { // an export may come before the next preview
         m_previewed->investigated.notes = m_investigation.currentCase().notes;
     }
@@ -332,7 +333,7 @@ void ReportPage::writeTo(Form form, const QString &path)
 {
     m_status->showWriting(path);
     follow(renderAndWrite(m_investigation, order(), form, path), [this, path](const ReportOutcome &result) {
-        m_status->showWritten(path, result.map);
+        m_status->showWritten(path, result.map, result.kept);
         if (!isVisible()) {
             emit writtenWhileHidden(path);
         }
@@ -351,8 +352,8 @@ void ReportPage::retranslate()
 {
     m_notes->setAccessibleName(tr("Notes"));
     m_notes->setPlaceholderText(tr("Your notes: who was affected, and what happens next"));
-    m_notesWarning->setText(tr("Part of your notes looks like a secret, and is saved and exported as "
-                               "“withheld”. If it is not a secret, reword it."));
+    m_notesWarning->setText(tr("Part of your notes looks like a secret, and is exported as “withheld”. "
+                               "The case file keeps it as typed."));
     m_empty->setTexts(
         tr("No report yet"),
         tr("The report is generated as data is collected. It contains the diagnosis, the evidence, and the "

@@ -18,4 +18,5 @@ add_executable(gordian WIN32 MACOSX_BUNDLE main.cpp)
 gordian_use_headers(gordian widgets)
 target_link_libraries(gordian PRIVATE gordian_ui_shell gordian_plugins gordian_pluginhost gordian_session
                                       gordian_transport)
+gordian_ship_runtime(gordian)
 install(TARGETS gordian RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} BUNDLE DESTINATION .)

@@ -13,7 +13,7 @@ Result<Node> DemoTransports::startDemo()
 {
     auto node = std::make_unique<DemoNode>();
     if (const auto started = node->start(); !started) {
-        return tl::unexpected(started.error());
+        return std::unexpected(started.error());
     }
     m_node = std::move(node);
     m_demo = std::make_unique<DefaultTransportFactory>(m_node->settings());

@@ -113,6 +113,7 @@ OverviewPage *DiagnosisViews::overview()
         compare();
         connect(m_overview, &OverviewPage::componentRequested, this, &DiagnosisViews::showComponent);
         connect(m_overview, &OverviewPage::evidenceRequested, this, &DiagnosisViews::showSource);
+        connect(m_overview, &OverviewPage::editRequested, this, &DiagnosisViews::editRequested);
         connect(m_overview, &OverviewPage::maintenanceRequested, this,
                 [this] { emit pageRequested(Page::Maintenance); });
         connect(m_overview, &OverviewPage::exportRequested, this,
@@ -174,6 +175,8 @@ ChangesPage *DiagnosisViews::changes()
         m_changes = new ChangesPage(m_investigation, m_tracker, m_language, m_stack);
         connect(m_changes, &ChangesPage::evidenceRequested, this, &DiagnosisViews::showSource);
         connect(m_changes, &ChangesPage::fixRequested, this, &DiagnosisViews::fixRequested);
+        connect(m_changes, &ChangesPage::revertRequested, this, &DiagnosisViews::revertRequested);
+        connect(m_changes, &ChangesPage::editRequested, this, &DiagnosisViews::editRequested);
         connect(m_changes, &ChangesPage::failed, this, &DiagnosisViews::failed);
     }
     return m_changes;

@@ -6,6 +6,7 @@
 // Creates the views on first use and connects them to each other. Owned by the main window; GUI thread; its
 // arguments outlive it.
 
+#include "core/fault.h"
 #include "core/result.h"
 #include "shell/page.h"
 
@@ -61,6 +62,8 @@ signals:
     void failed(const gordian::Error &error);
     void networkTestsRequested();
     void fixRequested(const QString &cause, const QString &node);
+    void revertRequested(const QStringList &ids);
+    void editRequested(const gordian::ObjectRef &object, const QString &node);
     void sshRequested(const QStringList &addresses);
     void retryRequested();
     void diagnosisRequested(const QStringList &nodes);

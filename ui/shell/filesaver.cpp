@@ -4,6 +4,7 @@
 #include "shell/filesaver.h"
 
 #include "shared/filedialogs.h"
+#include "shared/keptfile.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
 #include "shared/onworker.h"
@@ -27,6 +28,7 @@ FileSaver::FileSaver(Investigation &investigation, const Language &language, Mes
 {
     connect(&investigation, &Investigation::saved, this, &FileSaver::showSaved);
     connect(&investigation, &Investigation::savingFailed, this, &FileSaver::showSaveError);
+    connect(&investigation, &Investigation::fileKept, this, &FileSaver::showKept);
     // A case from a report or a read-only file has no file to take them.
     connect(&investigation, &Investigation::notesChanged, this, &FileSaver::persistCase);
 }
@@ -67,6 +69,13 @@ void FileSaver::showSaved(const QString &path)
     if (m_chosenPaths.removeOne(path)) {
         m_messages.showMessage(MessageBar::Kind::Done, [path] { return tr("Case saved to %1.").arg(path); });
     }
+}
+
+void FileSaver::showKept(const QString &path, const QString &kept)
+{
+    m_chosenPaths.removeOne(path); // this message must not give way to "Case saved"
+    Recent::addFile(kept);
+    m_messages.showMessage(MessageBar::Kind::Notice, [path, kept] { return keptFileText(path, kept); });
 }
 
 void FileSaver::showSaveError(const Error &error)

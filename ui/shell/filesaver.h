@@ -32,6 +32,7 @@ public:
 private:
     QString freshCasePath() const;
     void showSaved(const QString &path);
+    void showKept(const QString &path, const QString &kept);
     void showSaveError(const Error &error);
     void saveScript(const QString &path);
     void saveLog(const QString &path);

@@ -10,6 +10,7 @@
 #include "report/formats/calendar.h"
 #include "session/investigation.h"
 #include "shared/filedialogs.h"
+#include "shared/keptfile.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
@@ -129,9 +130,10 @@ void MaintenanceActions::exportCalendar()
     const auto write = [this](const QString &path) {
         const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
                                 m_investigation.knowledge()};
-        if (const auto written = writeFile(path, renderCalendar(input, {m_language.phrases().language()}))) {
-            m_messages.showMessage(MessageBar::Kind::Done,
-                                   [path] { return tr("Calendar saved to %1.").arg(path); });
+        if (const auto written = exportFile(path, renderCalendar(input, {m_language.phrases().language()}))) {
+            m_messages.showMessage(MessageBar::Kind::Done, [path, kept = *written] {
+                return kept.isEmpty() ? tr("Calendar saved to %1.").arg(path) : keptFileText(path, kept);
+            });
         } else {
             m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(written.error()));
         }

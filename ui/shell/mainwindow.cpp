@@ -6,6 +6,7 @@
 #include "connect/connectpage.h"
 #include "connect/demomenu.h"
 #include "findings/findingspage.h"
+#include "fixes/change/changerequests.h"
 #include "fixes/fixespage.h"
 #include "progress/collectpage.h"
 #include "report/reportpage.h"
@@ -123,6 +124,7 @@ void MainWindow::loadPages()
                                           [this] { return m_connect->options(); }),
                      *m_actions, *m_findings, *m_report);
     connectPages();
+    connectChanges();
     connectNodeLists();
     restoreSplitters(*this);
     m_collect->ensurePolished(); // styling its three tables would slow down the first click
@@ -190,6 +192,26 @@ void MainWindow::connectPages()
     connect(m_report, &ReportPage::writtenWhileHidden, this, [this](const QString &path) {
         m_messages->showMessage(MessageBar::Kind::Done,
                                 [path] { return tr("Report saved to %1.").arg(path); });
+    });
+}
+
+void MainWindow::connectChanges()
+{
+    ChangeRequests *changes = &m_fixes->changes();
+    connect(m_actions->changeObject, &QAction::triggered, changes, [changes] { changes->edit({}, {}); });
+    connect(m_views, &DiagnosisViews::editRequested, changes, &ChangeRequests::edit);
+    connect(m_views, &DiagnosisViews::revertRequested, changes, &ChangeRequests::revert);
+    connect(changes, &ChangeRequests::failed, this,
+            [this](const QString &why) { showProblem([why] { return why; }); });
+    const auto notice = [] { return tr("An AI assistant proposes a change."); };
+    connect(m_fixes, &FixesPage::proposalsSettled, this, [this, notice] { m_messages->withdraw(notice()); });
+    connect(m_fixes, &FixesPage::proposalArrived, this, [this, notice] {
+        m_messages->showMessage(
+            MessageBar::Kind::Notice, notice, [] { return tr("Show the proposal"); },
+            [this] {
+                goTo(Page::Fixes);
+                m_fixes->showProposals();
+            });
     });
 }
 

@@ -80,6 +80,7 @@ private:
     void buildUi();
     void connectHome();
     void connectPages();
+    void connectChanges();
     void connectActions();
     void connectOpener();
     void connectNodeLists();

@@ -55,31 +55,30 @@ void ScheduledChecks::startDueChecks()
     // The files of many large clusters take too long to read on this thread.
     const int reading = ++m_readings;
     onWorker(
-        this, [directory = m_checker.store().directory()] { return ClusterStore(directory).list().clusters; },
-        [this, reading](const QVector<SavedCluster> &clusters) {
+        this, [directory = m_checker.store().directory()] { return ClusterStore(directory).list(); },
+        [this, reading](const ClusterList &all) {
             if (reading == m_readings) {
-                attendTo(clusters);
+                reportUnreadable(all.unreadable);
+                attendTo(all.clusters);
             }
         });
 }
 
 void ScheduledChecks::attendTo(const QVector<SavedCluster> &clusters)
 {
-    bool hasSchedule = false;
+    m_scheduled.clear();
     for (const SavedCluster &cluster : clusters) {
-        hasSchedule = hasSchedule || cluster.schedule.minutes > 0;
-        // The check may have been that of gordianctl.
-        const QDateTime checked = cluster.history.value(0).snapshot.time;
-        if (cluster.schedule.minutes > 0 && m_announced.value(cluster.id) != checked) {
-            reportNewFindings(m_checker.store(), cluster, Channel::Desktop,
-                              [&](const QVector<CheckFinding> &found) {
-                                  notify(cluster.name, found);
-                                  m_announced.insert(cluster.id, checked);
-                                  return Result<void>();
-                              })
-                .map_error([this](const Error &error) {
-                    m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
-                });
+        if (cluster.schedule.minutes > 0) {
+            m_scheduled << cluster.id;
+            // The check may have been that of gordianctl.
+            const auto show = [&](const QVector<CheckFinding> &found) {
+                notify(cluster.name, found);
+                return Result<void>();
+            };
+            if (const auto shown = reportNewFindings(m_checker.store(), cluster, Channel::Desktop, show);
+                !shown) {
+                m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(shown.error()));
+            }
         }
         if (cluster.schedule.minutes > 0 && cluster.schedule.usesWebhook) {
             sendToWebhook(cluster);
@@ -89,7 +88,21 @@ void ScheduledChecks::attendTo(const QVector<SavedCluster> &clusters)
             m_checker.check({cluster.id}, networkTestsEnabled());
         }
     }
-    setTrayVisible(hasSchedule && QSystemTrayIcon::isSystemTrayAvailable());
+    setTrayVisible(!(m_scheduled + m_stopped).isEmpty() && QSystemTrayIcon::isSystemTrayAvailable());
+}
+
+/// Its checks have stopped, which nobody sees while the window is closed.
+void ScheduledChecks::reportUnreadable(const QVector<UnreadableCluster> &clusters)
+{
+    const QStringList known = std::exchange(m_stopped, {});
+    for (const UnreadableCluster &each : clusters) {
+        if (m_scheduled.contains(each.id)) {
+            announce(m_language.errorText(each.error));
+        }
+        if (m_scheduled.contains(each.id) || known.contains(each.id)) {
+            m_stopped << each.id;
+        }
+    }
 }
 
 void ScheduledChecks::sendToWebhook(const SavedCluster &cluster)
@@ -143,6 +156,11 @@ void ScheduledChecks::notify(const QString &name, const QVector<CheckFinding> &f
         const QString first = safeText(name + QStringLiteral(": ") + found.first().text.in(language.code()));
         return found.size() == 1 ? first : tr("%1 (and %n more)", nullptr, int(found.size() - 1)).arg(first);
     };
+    announce(text);
+}
+
+void ScheduledChecks::announce(const std::function<QString()> &text)
+{
     m_messages.showMessage(MessageBar::Kind::Problem, text);
     if (m_tray.isVisible()) {
         // Notification servers interpret markup.

@@ -7,16 +7,18 @@
 // and the desktop has a tray, closing the window leaves Gordian there. Owned by main(); GUI thread; its
 // arguments outlive it.
 
-#include <QDateTime>
 #include <QDeadlineTimer>
 #include <QHash>
 #include <QMenu>
 #include <QSystemTrayIcon>
 
+#include <functional>
+
 namespace gordian {
 class ClusterChecker;
 struct CheckFinding;
 struct SavedCluster;
+struct UnreadableCluster;
 } // namespace gordian
 
 namespace gordian::ui {
@@ -37,15 +39,18 @@ public:
 private:
     void setTrayVisible(bool isVisible);
     void attendTo(const QVector<SavedCluster> &clusters);
+    void reportUnreadable(const QVector<UnreadableCluster> &clusters);
     void sendToWebhook(const SavedCluster &cluster);
     void notify(const QString &name, const QVector<CheckFinding> &found);
+    void announce(const std::function<QString()> &text);
 
     ClusterChecker &m_checker;
     const Language &m_language;
     MessageBar &m_messages;
-    QHash<QString, QDeadlineTimer> m_pauses; ///< by cluster: a check that cannot be recorded stays due
+    QHash<QString, QDeadlineTimer> m_pauses; ///< by cluster: a check that did not run stays due
     QHash<QString, QDeadlineTimer> m_webhookPauses; ///< by cluster: during a delivery, and after a failed one
-    QHash<QString, QDateTime> m_announced; ///< by cluster: its check, in case that cannot be recorded
+    QStringList m_scheduled; ///< the clusters that had a schedule when they were last read
+    QStringList m_stopped; ///< those that have become unreadable since; they keep Gordian in the tray
     int m_readings = 0; ///< of the store; only the latest one counts
     QMenu m_menu;
     QSystemTrayIcon m_tray;

@@ -81,6 +81,9 @@ void WindowActions::buildEdit()
     copyBrief = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B));
     secondOpinion = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_M));
     m_edit->addSeparator();
+    changeObject = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E));
+    changeObject->setObjectName(QStringLiteral("changeObjectAction"));
+    m_edit->addSeparator();
     searchAll = make(m_edit, QKeySequence(Qt::CTRL | Qt::Key_K));
     search = make(m_edit, QKeySequence::Find);
     search->setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_F), QKeySequence(Qt::Key_Slash)});
@@ -197,6 +200,7 @@ void WindowActions::retranslate()
     copyMarkdown->setText(tr("&Copy as Markdown"));
     copyBrief->setText(tr("Copy for an &assistant"));
     secondOpinion->setText(tr("Second &opinion…"));
+    changeObject->setText(tr("C&hange an object…"));
     searchAll->setText(tr("&Search"));
     search->setText(tr("&Find in view"));
     nextFinding->setText(tr("&Next finding"));

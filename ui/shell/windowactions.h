@@ -39,7 +39,7 @@ public:
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
     QAction *searchAll = nullptr, *nodes = nullptr, *openMenu = nullptr, *saveCluster = nullptr;
-    QAction *copyBrief = nullptr, *secondOpinion = nullptr;
+    QAction *copyBrief = nullptr, *secondOpinion = nullptr, *changeObject = nullptr;
     std::array<QAction *, kPageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *checkUpgrade = nullptr, *checkReboot = nullptr, *exportCalendar = nullptr, *schedule = nullptr;

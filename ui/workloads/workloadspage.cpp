@@ -12,7 +12,9 @@
 #include "shared/layouts.h"
 #include "shared/lists/splitview.h"
 #include "shared/onworker.h"
+#include "shared/rowtable.h"
 #include "shared/segmentedcontrol.h"
+#include "shared/style/colors.h"
 #include "shared/style/metrics.h"
 #include "workloads/grouplist.h"
 #include "workloads/grouppanel.h"
@@ -33,6 +35,35 @@ namespace gordian::ui {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr int kObjectRole = Qt::UserRole;
+
+struct WorkloadFilter {
+    QString space; ///< empty: all
+    QString text; ///< in lowercase
+
+    bool accepts(const ObjectRow &row) const
+    {
+        return (space.isEmpty() || row.space == space) && row.searchText.contains(text);
+    }
+};
+
+RowTable::Rows rowsPassing(const WorkloadFilter &filter, const QStringList &titles, QVector<ObjectRow> rows)
+{
+    rows.removeIf([&](const ObjectRow &row) { return !filter.accepts(row); });
+    const auto describe = [rows](int row, int column, int role) -> QVariant {
+        constexpr int kStatusColumn = 3; // of a pod; the reason of an event
+        const ObjectRow &shown = rows.at(row);
+        if (role == Qt::ForegroundRole && shown.isFailing && column == kStatusColumn) {
+            return tokens().textOf(Health::Failed);
+        }
+        if (role == kObjectRole) {
+            return shown.object;
+        }
+        return role == Qt::DisplayRole ? safeText(shown.cells.value(column)) : QVariant();
+    };
+    return {titles, rows.size(), describe};
+}
 
 /// The filter selects the affected pods, so a cause in another namespace stays.
 QVector<ReportedGroup> groupsPassing(const WorkloadFilter &filter, QVector<ReportedGroup> groups,
@@ -77,8 +108,8 @@ WorkloadsPage::WorkloadsPage(Investigation &investigation, Language &language, Q
       m_list(new GroupList(m_causes)),
       m_others(makeMutedLabel(FontRole::Small, m_causes)),
       m_detail(new GroupPanel(this)),
-      m_pods(new ObjectTable({22, 0, 8, 26, 12, 20}, this)),
-      m_events(new ObjectTable({19, 16, 30, 22, 0}, this)),
+      m_pods(new RowTable(this)),
+      m_events(new RowTable(this)),
       m_empty(new EmptyState(u"cube"_s, this)),
       m_emptyAction(m_empty->addButton())
 {
@@ -158,11 +189,15 @@ void WorkloadsPage::buildViews()
     m_causes->body()->addWidget(makeSeparator(m_causes));
     m_causes->body()->addLayout(footer);
     m_views->addWidget(new SplitView(m_causes, m_list, m_detail, m_detail->backButton(), m_views));
-    for (ObjectTable *table : {m_pods, m_events}) {
+    m_pods->setColumnWidths({22, 0, 8, 26, 12, 20});
+    m_events->setColumnWidths({19, 16, 30, 22, 0});
+    for (RowTable *table : {m_pods, m_events}) {
+        table->makeSortable();
         auto *panel = new Panel(m_views);
         panel->body()->addWidget(table);
         m_views->addWidget(panel);
-        connect(table, &ObjectTable::objectActivated, this, &WorkloadsPage::showYaml);
+        connect(table, &QTableView::activated, this,
+                [this](const QModelIndex &index) { showYaml(index.data(kObjectRole).toString()); });
     }
     m_views->addWidget(m_empty);
     connect(m_list, &GroupList::selected, this,
@@ -268,9 +303,9 @@ void WorkloadsPage::applyFilter()
         hasRows = !m_shown.isEmpty();
     } else {
         const bool isPods = m_tabs->current() == 1;
-        ObjectTable *table = isPods ? m_pods : m_events;
-        table->setRows(isPods ? m_tables.podHeads : m_tables.eventHeads,
-                       isPods ? m_tables.pods : m_tables.events, filter);
+        RowTable *table = isPods ? m_pods : m_events;
+        table->resetRows(isPods ? rowsPassing(filter, m_tables.podHeads, m_tables.pods)
+                                : rowsPassing(filter, m_tables.eventHeads, m_tables.events));
         hasRows = table->model()->rowCount() > 0;
     }
     hasRows ? m_views->setCurrentIndex(m_tabs->current())

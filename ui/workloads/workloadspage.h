@@ -7,7 +7,9 @@
 // on a worker, and only while it is visible. Owned by the main window; GUI thread; the investigation and the
 // language outlive it.
 
-#include "workloads/objecttable.h"
+#include "report/summary/workloadsummary.h"
+
+#include <QWidget>
 
 class QComboBox;
 class QLineEdit;
@@ -25,6 +27,7 @@ class GroupList;
 class GroupPanel;
 class Language;
 class Panel;
+class RowTable;
 class SegmentedControl;
 class TextLabel;
 
@@ -76,8 +79,8 @@ private:
     GroupList *m_list;
     TextLabel *m_others;
     GroupPanel *m_detail;
-    ObjectTable *m_pods;
-    ObjectTable *m_events;
+    RowTable *m_pods;
+    RowTable *m_events;
     EmptyState *m_empty;
     QPushButton *m_emptyAction;
     WorkloadSummary m_summary;

@@ -7,6 +7,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QtEndian>
@@ -76,6 +77,13 @@ ErrorCode codeOf(int native)
     }
 }
 
+QByteArray firstPageOf(const QString &path)
+{
+    constexpr qsizetype kPageBytes = 4096;
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.read(kPageBytes) : QByteArray();
+}
+
 QString uniqueConnectionName()
 {
     static std::atomic<quint64> next{1};
@@ -109,12 +117,22 @@ QSqlDatabase CaseDatabase::database() const
     return QSqlDatabase::database(m_connection, false);
 }
 
-bool CaseDatabase::hasCaseHeader(const QByteArray &start)
+bool CaseDatabase::isCaseFile(const QString &path)
 {
     // https://www.sqlite.org/fileformat2.html#the_database_header
     constexpr qsizetype kAppIdOffset = 68;
-    return start.size() >= kDbHeaderBytes && start.startsWith(QByteArray("SQLite format 3", 16))
-        && qFromBigEndian<quint32>(start.constData() + kAppIdOffset) == kApplicationId;
+    const QByteArray start = firstPageOf(path);
+    return (start.size() >= kDbHeaderBytes && start.startsWith(QByteArray("SQLite format 3", 16))
+            && qFromBigEndian<quint32>(start.constData() + kAppIdOffset) == kApplicationId)
+        || (start.contains('\0') && start.contains(kSchema[0]) && start.contains(kSchema[1]));
+}
+
+bool CaseDatabase::isForeignSchema(const QString &path, const Error &error)
+{
+    // A statement that exceeds kLimits never reaches checkSchema(): SQLite reports it as damage.
+    static const QRegularExpression other(QStringLiteral("CREATE (VIEW|TRIGGER|INDEX|VIRTUAL) "));
+    return error.context.contains(QStringLiteral("schema"))
+        || QString::fromLatin1(firstPageOf(path)).contains(other);
 }
 
 QString CaseDatabase::fixTableSchema(int format)
@@ -142,7 +160,7 @@ Result<std::unique_ptr<CaseDatabase>> CaseDatabase::open(const QString &path, Mo
         opened = opened ? result->prepare() : opened;
     }
     if (!opened) {
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     }
     return result;
 }
@@ -156,7 +174,7 @@ Result<void> CaseDatabase::connect(const QString &options)
     const QString escaped = QString::fromLatin1(m_path.toUtf8().toPercentEncoding("/"));
     db.setDatabaseName(asUri ? QStringLiteral("file:%1?immutable=1").arg(escaped) : m_path);
     db.setConnectOptions(options);
-    return db.open() ? distrust() : tl::unexpected(errorOf(db.lastError()));
+    return db.open() ? distrust() : std::unexpected(errorOf(db.lastError()));
 }
 
 qint64 CaseDatabase::storedBytes() const
@@ -234,7 +252,7 @@ Result<void> CaseDatabase::runAll(const QStringList &statements)
 {
     for (const QString &statement : statements) {
         if (const auto done = run(statement); !done) {
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
     }
     return {};
@@ -244,14 +262,14 @@ Result<void> CaseDatabase::checkFormat()
 {
     auto application = run(QStringLiteral("PRAGMA application_id"));
     if (!application) {
-        return tl::unexpected(application.error());
+        return std::unexpected(application.error());
     }
     if (!application->next() || application->value(0).toInt() != kApplicationId) {
         return failure(ErrorCode::NotAGordianFile, m_path, {{QStringLiteral("path"), m_path}});
     }
     auto version = run(QStringLiteral("PRAGMA user_version"));
     if (!version) {
-        return tl::unexpected(version.error());
+        return std::unexpected(version.error());
     }
     const int found = version->next() ? version->value(0).toInt() : 0;
     if (found > kCaseFormat) {
@@ -269,9 +287,10 @@ Result<void> CaseDatabase::checkSchema()
 {
     auto entries = run(QStringLiteral("SELECT type, name, tbl_name, sql FROM sqlite_master LIMIT 100"));
     if (!entries) {
-        return tl::unexpected(entries.error());
+        return std::unexpected(entries.error());
     }
     const QByteArray fixTable = fixTableSchema(m_format).toLatin1();
+    const QMap<QString, QString> foreign{{QStringLiteral("path"), m_path}, {QStringLiteral("schema"), {}}};
     int tables = 0;
     while (entries->next()) {
         const QString type = entries->value(0).toString();
@@ -285,14 +304,13 @@ Result<void> CaseDatabase::checkSchema()
                                [&](const char *known) { return sql == known; }))
             && sql.startsWith("CREATE TABLE " + name.toUtf8() + " (");
         if (!isIndex && !isTable) {
-            return failure(ErrorCode::Malformed, QStringLiteral("%1 %2").arg(type, name.left(100)),
-                           {{QStringLiteral("path"), m_path}});
+            return failure(ErrorCode::Malformed, QStringLiteral("%1 %2").arg(type, name.left(100)), foreign);
         }
         tables += isTable && (sql != fixTable || m_format == kCaseFormat) ? 1 : 0;
     }
     return tables == int(std::size(kSchema)) + (m_format == kCaseFormat ? 1 : 0)
         ? Result<void>()
-        : failure(ErrorCode::Malformed, QStringLiteral("sqlite_master"), {{QStringLiteral("path"), m_path}});
+        : failure(ErrorCode::Malformed, QStringLiteral("sqlite_master"), foreign);
 }
 
 Result<void> CaseDatabase::copyTo(const QString &path)
@@ -319,7 +337,7 @@ Result<void> CaseDatabase::copyTo(const QString &path)
 Result<void> CaseDatabase::fold()
 {
     const auto folded = run(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"));
-    return folded ? Result<void>() : tl::unexpected(folded.error());
+    return folded ? Result<void>() : std::unexpected(folded.error());
 }
 
 Result<QSqlQuery> CaseDatabase::run(const QString &sql, const QVariantList &values)
@@ -334,7 +352,7 @@ Result<QSqlQuery> CaseDatabase::run(const QString &sql, const QVariantList &valu
     }
     done = done && query.exec();
     if (!done) {
-        return tl::unexpected(errorOf(query.lastError()));
+        return std::unexpected(errorOf(query.lastError()));
     }
     return query;
 }
@@ -348,7 +366,7 @@ Result<void> CaseDatabase::commit()
 Result<void> CaseDatabase::rollBack(const Error &because)
 {
     database().rollback();
-    return tl::unexpected(because);
+    return std::unexpected(because);
 }
 
 Error CaseDatabase::errorOf(const QSqlError &error) const

@@ -24,8 +24,11 @@ class CaseDatabase {
 public:
     enum class Mode { Create, ReadWrite, ReadOnly };
 
-    /// Whether the first kDbHeaderBytes mark a case, even a cut one.
-    static bool hasCaseHeader(const QByteArray &start);
+    /// Whether the header or the schema marks the file as a case, even a cut or damaged one. Reads only its
+    /// first page: opening it as a database would modify files next to it.
+    static bool isCaseFile(const QString &path);
+    /// Whether open() failed on a schema that is not damaged, but not ours.
+    static bool isForeignSchema(const QString &path, const Error &error);
     static constexpr qsizetype kDbHeaderBytes = 72;
 
     static QString fixTableSchema(int format);

@@ -12,5 +12,7 @@ namespace gordian {
 
 Result<Case> readHead(CaseDatabase &database); ///< without nodes, artifacts and runs
 Result<Case> readCase(CaseDatabase &database);
+/// The intact records in the bytes of a file that readCase() rejects as Malformed, with Case::damage.
+Result<Case> readDamagedCase(const QByteArray &file);
 
 } // namespace gordian

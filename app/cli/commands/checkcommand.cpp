@@ -20,19 +20,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Result<QVector<SavedCluster>> clustersToCheck(const ClusterStore &store, const QStringList &names)
+/// A name that is not found does not keep the others from being checked.
+QStringList clustersToCheck(const ClusterStore &store, const QStringList &names,
+                            const std::function<void(const Error &)> &tell)
 {
     QVector<SavedCluster> wanted = names.isEmpty() ? store.list().clusters : QVector<SavedCluster>();
     wanted.removeIf(
         [](const SavedCluster &each) { return !isCheckDue(each, QDateTime::currentDateTimeUtc()); });
     for (const QString &name : names) {
-        const auto cluster = store.find(name);
-        if (!cluster) {
-            return tl::unexpected(cluster.error());
+        if (const auto cluster = store.find(name)) {
+            wanted << *cluster;
+        } else {
+            tell(cluster.error());
         }
-        wanted << *cluster;
     }
-    return wanted;
+    return mapped(wanted, &SavedCluster::id);
 }
 
 Result<void> print(ClusterStore &store, const SavedCluster &cluster, Terminal &terminal,
@@ -49,14 +51,43 @@ Result<void> print(ClusterStore &store, const SavedCluster &cluster, Terminal &t
     });
 }
 
-/// The node exporter runs as another account.
-Result<void> writeTextfile(const QString &path, const QVector<SavedCluster> &clusters)
+/// A full disk has no room for a new file, but the old one has its block.
+Result<void> overwriteInPlace(const QString &path, const QByteArray &text, const Error &why)
 {
-    return writeFile(path, prometheusText(clusters, QDateTime::currentDateTimeUtc()),
-                     OverwritePolicy::Anything)
-        .map([&] {
-            QFile::setPermissions(path, kOwnerOnly | QFileDevice::ReadGroup | QFileDevice::ReadOther);
-        });
+    QFile file(path);
+    const bool isWritten = file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly | QIODevice::Unbuffered)
+        && file.write(text) == text.size() && file.resize(text.size());
+    if (!isWritten && file.isOpen()) {
+        file.resize(0); // an old result must not pass for this one
+    }
+    return isWritten ? Result<void>() : std::unexpected(why);
+}
+
+/// `missed`: the IDs of clusters that were to be checked, and were not. They and the unreadable ones have no
+/// result, which is exported as not healthy.
+Result<void> writeTextfile(const QString &path, const ClusterList &all, const QStringList &missed)
+{
+    QVector<SavedCluster> clusters = all.clusters;
+    for (SavedCluster &cluster : clusters) {
+        if (missed.contains(cluster.id) && !cluster.history.isEmpty()) {
+            cluster.history.first().health = Health::Unknown;
+        }
+    }
+    for (const UnreadableCluster &each : all.unreadable) {
+        // The node exporter rejects a file with the same series twice.
+        const QString name = findBy(clusters, each.name, &SavedCluster::name) ? each.id : each.name;
+        clusters.emplace_back().name = name;
+    }
+    const QByteArray text = prometheusText(clusters, QDateTime::currentDateTimeUtc());
+    const auto written = writeFile(path, text, OverwritePolicy::Anything);
+    if (!written) {
+        return written.error().code == ErrorCode::UnrelatedFile
+            ? written
+            : overwriteInPlace(path, text, written.error());
+    }
+    // The node exporter runs as another account.
+    QFile::setPermissions(path, kOwnerOnly | QFileDevice::ReadGroup | QFileDevice::ReadOther);
+    return {};
 }
 
 ExitCode exitCodeOf(const ClusterCheck &check)
@@ -74,49 +105,72 @@ ExitCode runScheduledChecks(const Arguments &arguments, const PluginHost &plugin
                             const Phrases &phrases)
 {
     ClusterStore store;
-    bool hasError = false;
+    QVector<Error> errors;
     const auto tell = [&](const Error &error) {
-        terminal.say(Terminal::harmless(phrases.error(error)));
-        hasError = true;
+        if (!errors.contains(error)) {
+            terminal.say(Terminal::harmless(phrases.error(error)));
+            errors << error;
+        }
     };
-    const auto webhook = arguments.webhookFile.isEmpty() ? QUrl() : readWebhookUrl(arguments.webhookFile);
-    const auto wanted =
-        webhook.and_then([&](const QUrl &) { return clustersToCheck(store, arguments.targets); });
-    if (!wanted) {
-        tell(wanted.error());
-        return ExitCode::UsageOrInternal;
+    const auto report = [&](const auto &result) {
+        if (!result) {
+            tell(result.error());
+        }
+    };
+    const auto given = arguments.webhookFile.isEmpty() ? QUrl() : readWebhookUrl(arguments.webhookFile);
+    report(given);
+    const Result<QUrl> webhook = given.value_or(QUrl());
+    QStringList missed = clustersToCheck(store, arguments.targets, tell);
+    for (const Error &warning : store.list().warnings) {
+        terminal.say(Terminal::harmless(phrases.error(warning)));
     }
     DefaultTransportFactory transports(sshSettings(arguments));
     ClusterChecker checker(store, plugins, transports);
     QEventLoop loop;
     QStringList checked;
     QObject::connect(&checker, &ClusterChecker::failed, &loop, tell);
-    QObject::connect(&checker, &ClusterChecker::checked, &loop, [&](const QString &id) { checked << id; });
+    QObject::connect(&checker, &ClusterChecker::checked, &loop, [&](const QString &id) {
+        checked << id;
+        missed.removeAll(id);
+    });
     QObject::connect(&checker, &ClusterChecker::stateChanged, &loop, &QEventLoop::quit);
-    for (checker.check(mapped(*wanted, &SavedCluster::id), arguments.networkTests); checker.isBusy();) {
+    for (checker.check(QStringList(missed), arguments.networkTests); checker.isBusy();) {
         loop.exec();
     }
     const ClusterList all = store.list(); // the worst first
-    std::ranges::for_each(all.unreadable, tell);
+    std::ranges::for_each(all.unreadable, tell, &UnreadableCluster::error);
     ExitCode code = ExitCode::NoProblems;
     for (const SavedCluster &cluster : all.clusters) {
         if (checked.contains(cluster.id)) {
-            print(store, cluster, terminal, phrases.language()).map_error(tell);
+            report(print(store, cluster, terminal, phrases.language()));
             code = code == ExitCode::NoProblems ? exitCodeOf(cluster.history.value(0)) : code;
         }
         // Also for a check that the window has made, or whose delivery has failed.
         if ((!webhook->isEmpty() || cluster.schedule.usesWebhook)
             && (checked.contains(cluster.id) || cluster.schedule.minutes > 0)) {
-            (cluster.schedule.usesWebhook ? readWebhookUrl(store.webhookFile(cluster.id)) : webhook)
-                .and_then(
-                    [&](const QUrl &url) { return sendNewFindings(store, cluster, url, phrases.language()); })
-                .map_error(tell);
+            const auto url =
+                cluster.schedule.usesWebhook ? readWebhookUrl(store.webhookFile(cluster.id)) : webhook;
+            report(url ? sendNewFindings(store, cluster, *url, phrases.language())
+                       : std::unexpected(url.error()));
         }
     }
     if (!arguments.textfile.isEmpty()) {
-        writeTextfile(arguments.textfile, all.clusters).map_error(tell);
+        report(writeTextfile(arguments.textfile, all, missed));
     }
-    return hasError ? ExitCode::UsageOrInternal : code;
+    return errors.isEmpty() ? code : ExitCode::UsageOrInternal;
+}
+
+void exportMissedChecks(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
+{
+    if (arguments.textfile.isEmpty()) {
+        return;
+    }
+    const ClusterStore store;
+    const auto tell = [&](const Error &error) { terminal.say(Terminal::harmless(phrases.error(error))); };
+    const QStringList missed = clustersToCheck(store, arguments.targets, tell);
+    if (const auto written = writeTextfile(arguments.textfile, store.list(), missed); !written) {
+        tell(written.error());
+    }
 }
 
 } // namespace gordian

@@ -16,5 +16,7 @@ class PluginHost;
 /// The exit code is that of the worst check, or UsageOrInternal if something could not be recorded or sent.
 ExitCode runScheduledChecks(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                             const Phrases &phrases);
+/// Instead, if the checks cannot start: the textfile must not keep their earlier results.
+void exportMissedChecks(const Arguments &arguments, Terminal &terminal, const Phrases &phrases);
 
 } // namespace gordian

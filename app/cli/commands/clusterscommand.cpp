@@ -66,7 +66,7 @@ Result<void> changeSchedule(ClusterStore &store, const Arguments &arguments, Ter
     };
     return store.find(arguments.targets.first())
         .and_then([&](const SavedCluster &cluster) { return store.update(cluster.id, change); })
-        .map([&](const SavedCluster &cluster) {
+        .transform([&](const SavedCluster &cluster) {
             terminal.print(scheduleLines(cluster, phrases));
             if (arguments.minutes > 0) {
                 terminal.say(arguments.command == Command::ClustersSchedule
@@ -110,8 +110,13 @@ ExitCode listClusters(const ClusterList &all, Terminal &terminal, const Phrases 
     for (const SavedCluster &cluster : all.clusters) {
         terminal.print(savedClusterLines(cluster, phrases));
     }
-    for (const Error &error : all.unreadable) {
-        terminal.say(phrases.error(error));
+    for (const Error &warning : all.warnings) {
+        terminal.say(phrases.error(warning));
+    }
+    for (const UnreadableCluster &each : all.unreadable) {
+        terminal.say(phrases.error(each.error));
+        terminal.say(
+            Terminal::harmless(CliText::tr("To remove it: gordianctl clusters remove %1").arg(each.name)));
     }
     if (all.clusters.isEmpty() && all.unreadable.isEmpty()) {
         terminal.say(CliText::tr("No saved clusters. Add one with: gordianctl clusters add NAME NODE..."));
@@ -124,7 +129,7 @@ Result<void> addCluster(ClusterStore &store, Arguments arguments, Terminal &term
     const QString name = arguments.targets.takeFirst();
     auto nodes = nodesToDiagnose(arguments, terminal, phrases);
     if (!nodes) {
-        return tl::unexpected(nodes.error());
+        return std::unexpected(nodes.error());
     }
     for (Node &node : *nodes) {
         node.identityFile =
@@ -133,7 +138,7 @@ Result<void> addCluster(ClusterStore &store, Arguments arguments, Terminal &term
         node.jumps = hasProxyRoute(node) ? node.jumps : arguments.jumps;
     }
     return store.add(name, *nodes, privilegesBySudoMode().value(arguments.sudo))
-        .map([&](const SavedCluster &) {
+        .transform([&](const SavedCluster &) {
             terminal.say(CliText::tr("Saved. To check it: gordianctl diagnose --cluster %1").arg(name));
         });
 }
@@ -159,12 +164,10 @@ ExitCode runClusters(const Arguments &arguments, Terminal &terminal, const Phras
         done = addCluster(store, arguments, terminal, phrases);
         break;
     case Command::ClustersRemove:
-        done = store.find(arguments.targets.first()).and_then([&](const SavedCluster &cluster) {
-            return store.remove(cluster.id);
-        });
+        done = store.removeByName(arguments.targets.first());
         break;
     case Command::ClustersHistory:
-        done = store.find(arguments.targets.first()).map([&](const SavedCluster &cluster) {
+        done = store.find(arguments.targets.first()).transform([&](const SavedCluster &cluster) {
             printClusterHistory(cluster, terminal, phrases);
         });
         break;

@@ -55,7 +55,8 @@ ExitCode runCompare(const Arguments &arguments, const PluginHost &plugins, Termi
     }
     const QString jsonFile = std::exchange(reports.json, {});
     QVector<Error> errors = writeOutputs(reports, later, plugins, terminal, phrases);
-    if (const auto written = jsonFile.isEmpty() ? Result<void>() : writeFile(jsonFile, json); !written) {
+    if (const auto written = jsonFile.isEmpty() ? Result<void>() : writeExport(jsonFile, json, terminal);
+        !written) {
         errors << written.error();
     }
     if (!errors.isEmpty()) {

@@ -8,8 +8,13 @@
 #include "cli/outputs.h"
 #include "cli/planjson.h"
 #include "cli/plantext.h"
+#include "cli/proposalreview.h"
+#include "cli/typedchanges.h"
 #include "core/lists.h"
 #include "fix/transcript.h"
+#include "remedy/changetext.h"
+#include "remedy/remedy.h"
+#include "report/summary/fixruntranscript.h"
 #include "report/summary/narrative.h"
 
 #include <QTimer>
@@ -31,22 +36,82 @@ QString actionHeading(const Plan &plan, int action, ActionState state, const Phr
         .arg(actionText(plan.actions.at(action), phrases), phrases.actionState(state));
 }
 
+QString statusLine(const FixRun &fixRun, const Phrases &phrases)
+{
+    const Node &node = fixRun.plan.node;
+    const QString state = fixRun.isUncertain ? CliText::tr("unfinished") : phrases.fixRunState(fixRun.state);
+    return QStringLiteral("%1\t%2\t%3\t%4\n")
+        .arg(Terminal::harmless(fixRun.plan.id),
+             Terminal::harmless(node.name.isEmpty() ? node.endpoint.host : node.name), fixRun.plan.fix.id,
+             fixRun.isDamaged() ? CliText::tr("%1 (journal damaged)").arg(state) : state);
+}
+
+QString damageOf(const FixRun &fixRun)
+{
+    const QString id = Terminal::harmless(fixRun.plan.id);
+    if (fixRun.isPlanLost) {
+        return CliText::tr("The journal of fix %1 is damaged: its plan is unreadable.").arg(id);
+    }
+    return fixRun.lostRecords == 0
+        ? CliText::tr("The journal of fix %1 is damaged, or ends before its first step.").arg(id)
+        : CliText::tr("The journal of fix %1 is damaged. Unreadable records: %2.")
+              .arg(id)
+              .arg(fixRun.lostRecords);
+}
+
+/// `words` name the fix run in a command, and `backups` is its directory on a node.
+QString damageAdvice(const FixRun &fixRun, const QString &words, const QString &backups)
+{
+    if (!fixRun.isUncertain && !fixRun.isPlanLost) {
+        return damageOf(fixRun);
+    }
+    const QString advice = fixRun.isPlanLost
+        ? CliText::tr(
+              "The fix may be half applied. Recover the journal from its node, then resume or roll back:\n"
+              "  gordianctl fix adopt NODE\n"
+              "A fix for several nodes cannot be recovered. On each node, restore the files that "
+              "%2/plan.json names from the directory backup beside it, and delete %2/../lock. Then, or if no "
+              "node has that plan:\n"
+              "  gordianctl fix abandon %1")
+              .arg(words, backups)
+        : CliText::tr(
+              "The fix may be half applied. Either command first completes the journal from the nodes:\n"
+              "  gordianctl fix resume %1\n"
+              "  gordianctl fix rollback %1")
+              .arg(words);
+    return damageOf(fixRun) + u' ' + advice;
+}
+
+void printDamage(const FixRun &fixRun, const FixRunner &runner, const Arguments &arguments,
+                 Terminal &terminal)
+{
+    // In the list, a closed fix needs no advice.
+    if (fixRun.isDamaged() && (fixRun.isUncertain || !arguments.targets.isEmpty())) {
+        const QString id = Terminal::harmless(fixRun.plan.id);
+        terminal.say(damageAdvice(fixRun, fixRunWords(arguments, id), runner.backupDirectory(id)));
+    }
+}
+
 } // namespace
 
 FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
                        const Phrases &phrases)
     : NodeCommand(arguments, investigation, terminal, phrases),
       m_fixRunner(investigation, defaultJournalDirectory()),
-      m_trial(investigation)
+      m_session(investigation, m_fixRunner, FixSession::Scope::AllFixes)
 {
-    connect(&m_trial, &RevertTrial::diagnosisRequested, this,
+    connect(&m_session, &FixSession::diagnosisRequested, this,
             [this] { m_investigation.collect(m_questions.collectOptions()); });
-    connect(&m_trial, &RevertTrial::ended, this, [this](bool hasHelped) {
-        if (!hasHelped) { // otherwise judged() follows
-            m_terminal.say(CliText::tr("None of the targeted symptoms has cleared. Rolling back."));
-            reportPlanning(m_fixRunner.resume(m_plan.id, FixRunner::Way::Undo));
+    connect(&m_session, &FixSession::undecided, this, [this] {
+        if (trialOf(m_plan.fix) == Trial::None && !std::exchange(m_recheckAnnounced, true)) {
+            m_terminal.say(
+                CliText::tr("The component is healthy, but some symptoms remain. Rechecking for up to %1 s.")
+                    .arg(m_session.secondsLeft()));
         }
     });
+    connect(&m_session, &FixSession::judged, this, &FixCommand::onEffectKnown);
+    connect(&m_session, &FixSession::rollbackFailed, this,
+            [this](const Error &why) { reportPlanning(std::unexpected(why)); });
     connect(&m_investigation, &Investigation::collectingChanged, this, &FixCommand::judged);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, &FixCommand::judged);
     connectFixRunner();
@@ -59,8 +124,10 @@ void FixCommand::connectFixRunner()
     connect(&m_fixRunner, &FixRunner::planned, this, &FixCommand::onPlanReady);
     connect(&m_fixRunner, &FixRunner::finished, this, &FixCommand::onFixRunFinished);
     connect(&m_fixRunner, &FixRunner::adopted, this, &FixCommand::onAdopted);
-    connect(&m_fixRunner, &FixRunner::adoptionFailed, this,
-            [this](const Error &why) { m_terminal.say(Terminal::harmless(m_phrases.error(why))); });
+    connect(&m_fixRunner, &FixRunner::adoptionFailed, this, [this](const Error &why) {
+        m_hasAdoptionFailed = true;
+        m_terminal.say(Terminal::harmless(m_phrases.error(why)));
+    });
     connect(&m_fixRunner, &FixRunner::actionChanged, this, &FixCommand::showAction);
     connect(&m_fixRunner, &FixRunner::stateChanged, this,
             [this](FixRunState state) { m_terminal.say(m_phrases.fixRunState(state)); });
@@ -98,14 +165,25 @@ void FixCommand::start(const QVector<Node> &nodes)
     case FixVerb::Abandon:
         abandon();
         return;
+    case FixVerb::Decline:
+        end(declineProposal(m_arguments.targets.value(0), m_terminal, m_phrases));
+        return;
     case FixVerb::Adopt:
         m_toAdopt = m_investigation.addNodes(nodes);
         adoptNext();
         return;
     default:
-        m_investigation.addNodes(nodes);
-        m_investigation.collect(m_questions.collectOptions());
+        break;
     }
+    const auto changes = typedChanges(m_arguments.changes, m_phrases);
+    if (!changes) {
+        m_terminal.say(Terminal::harmless(changes.error()));
+        end(ExitCode::UsageOrInternal);
+        return;
+    }
+    m_changes = *changes;
+    m_investigation.addNodes(nodes);
+    m_investigation.collect(m_questions.collectOptions());
 }
 
 void FixCommand::interrupt()
@@ -121,13 +199,17 @@ void FixCommand::interrupt()
 
 void FixCommand::judged()
 {
-    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy() || m_trial.isRunning()) {
+    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy() || m_session.isJudging()) {
         return;
     }
     if (m_isRevertRejected) {
         printNextCandidate();
-    } else if (m_symptomsDeadline) {
-        compare();
+    } else if (m_awaitsReport) {
+        const bool remains =
+            std::ranges::contains(m_investigation.diagnosis().causes, m_plan.cause, &CauseVerdict::id);
+        end(withReports(remains ? ExitCode::Failures : ExitCode::NoProblems));
+    } else if (!m_plan.id.isEmpty()) {
+        return; // it has run, and a canceled diagnosis must not start it again
     } else if (m_arguments.isRecovery) {
         planRecovery(m_arguments.fix, m_arguments.answers);
     } else if (m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
@@ -136,8 +218,23 @@ void FixCommand::judged()
     } else if (m_arguments.fixVerb == FixVerb::List) {
         printOffers();
     } else {
-        makePlan();
+        m_arguments.isChange || isIdOfProposal(m_arguments.fix) ? planChanges() : makePlan();
     }
+}
+
+void FixCommand::planChanges()
+{
+    const auto remedy = m_arguments.isChange
+        ? Remedies(m_investigation.currentCase(), m_investigation.diagnosis(), m_investigation.knowledge())
+              .remedyFor(m_changes)
+              .transform_error([this](const LocalizedText &why) { return why.in(m_phrases.language()); })
+        : proposedRemedy(m_arguments, m_investigation, m_terminal, m_phrases);
+    if (!remedy) {
+        m_terminal.say(Terminal::harmless(remedy.error()));
+        end(ExitCode::UsageOrInternal);
+        return;
+    }
+    reportPlanning(m_fixRunner.plan(remedy->cause, remedy->fix(), remedy->answers));
 }
 
 QVector<FixCommand::Offer> FixCommand::offers() const
@@ -154,8 +251,10 @@ QVector<FixCommand::Offer> FixCommand::offers() const
 void FixCommand::printOffers()
 {
     const QVector<Offer> all = offers();
+    const QVector<Proposal> proposals = ProposalStore().waitingFor(m_investigation.currentCase());
     if (m_arguments.hasJson()) {
-        printJson(offersJson(m_investigation.diagnosis(), m_phrases));
+        printJson(offersJson(m_investigation.diagnosis(), proposals, m_investigation.knowledge().settings(),
+                             m_phrases));
         end(ExitCode::NoProblems);
         return;
     }
@@ -163,7 +262,10 @@ void FixCommand::printOffers()
         m_terminal.print(offerLines(*offer.cause, *offer.fix, m_phrases,
                                     fixCommandLine(m_arguments, QStringLiteral("apply"), offer.fix->id)));
     }
-    if (all.isEmpty()) {
+    for (const Proposal &proposal : proposals) {
+        m_terminal.print(proposalLines(proposal, m_arguments, m_investigation.knowledge(), m_phrases));
+    }
+    if (all.isEmpty() && proposals.isEmpty()) {
         m_terminal.say(CliText::tr(
             "No automated fixes are available. Run `gordianctl diagnose` for findings and manual steps."));
     }
@@ -282,8 +384,8 @@ bool FixCommand::printIfPastRollback()
 bool FixCommand::causeMayStillAppear()
 {
     const QVector<FixRule> &known = m_investigation.knowledge().fixes();
-    const bool isKnown =
-        std::ranges::any_of(known, [this](const FixRule &rule) { return rule.fix.id == m_arguments.fix; });
+    const bool isKnown = isIdOfChange(m_arguments.fix)
+        || std::ranges::any_of(known, [this](const FixRule &rule) { return rule.fix.id == m_arguments.fix; });
     if (isKnown && !m_causeDeadline) {
         m_causeDeadline = QDeadlineTimer(1000LL * kCauseWaitSeconds);
         m_terminal.say(CliText::tr("The issue that %1 fixes is not currently detected. A crash-looping "
@@ -330,7 +432,7 @@ void FixCommand::onPlanReady(const Plan &plan)
         return;
     }
     m_plan = plan;
-    if (auto begun = m_fixRunner.apply(plan, hash); !begun) {
+    if (auto begun = m_session.apply(plan, hash); !begun) {
         m_terminal.say(m_phrases.error(begun.error()));
         end(ExitCode::UsageOrInternal);
     }
@@ -343,6 +445,14 @@ void FixCommand::resume(FixRunner::Way way)
     if (!known) {
         printUnknown();
         return;
+    }
+    if (known->isPlanLost) {
+        printDamage(*known, m_fixRunner, m_arguments, m_terminal);
+        end(ExitCode::Failures);
+        return;
+    }
+    if (known->isDamaged()) {
+        m_terminal.say(damageOf(*known) + u' ' + CliText::tr("Completing it from the nodes."));
     }
     m_plan = known->plan;
     if (way == FixRunner::Way::Undo && printIfPastRollback()) {
@@ -415,7 +525,7 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
             m_terminal.say(CliText::tr("Downloaded to %1").arg(m_plan.recovery.download));
         }
         if (how.state == FixRunState::Applied && m_arguments.outputs.hasReport()) {
-            m_symptomsDeadline = QDeadlineTimer(0); // the report shows the cluster as it is now
+            m_awaitsReport = true;
             m_investigation.collect(m_questions.collectOptions());
             return;
         }
@@ -424,7 +534,9 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
             m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1")
                                .arg(fixRunWords(m_arguments, m_plan.id)));
         }
-        awaitEffect();
+        if (const Trial trial = trialOf(m_plan.fix); trial != Trial::None) {
+            m_terminal.say(trialText(trial, m_phrases));
+        }
         return;
     } else if (isOver && m_arguments.fixVerb == FixVerb::Apply && !m_plan.fix.reverts.isEmpty()
                && m_investigation.currentCase().baseline.marks.ruledOut.contains(
@@ -433,21 +545,30 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
         m_investigation.collect(m_questions.collectOptions());
         return;
     }
-    const bool endedAsRequested = isOver && !how.trouble;
+    const bool endedAsRequested = isOver && !how.trouble && !m_wasUnhelpful;
     end(withReports(endedAsRequested ? ExitCode::NoProblems : ExitCode::Failures));
 }
 
-void FixCommand::awaitEffect()
+void FixCommand::onEffectKnown(const FixEffect &effect, bool isKept)
 {
-    constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
-    const int seconds = std::min(m_plan.fix.verification.withinSeconds, kMaxBackOffSeconds);
-    m_symptomsDeadline = QDeadlineTimer(1000LL * seconds);
-    if (m_plan.fix.reverts.isEmpty()) {
-        m_investigation.collect(m_questions.collectOptions());
+    const Diagnosis &now = m_investigation.diagnosis();
+    if (!printsJson()) {
+        m_terminal.print(effectLines(m_plan, effect, now, m_phrases)
+                         + (isKept ? rankedCauseLines(now, m_phrases) : QVector<TextLine>()));
+    }
+    if (trialOf(m_plan.fix) != Trial::None) {
+        m_terminal.say(effectText(effect.outcome, isKept, m_phrases));
+    }
+    m_wasUnhelpful = !isKept;
+    if (!isKept) {
         return;
     }
-    m_terminal.say(CliText::tr("Checking whether the revert helps. If it does not, it is rolled back."));
-    m_trial.start(m_plan);
+    const bool remains = std::ranges::contains(now.causes, m_plan.cause, &CauseVerdict::id)
+        || (trialOf(m_plan.fix) != Trial::None && now.overall == Overall::Failures
+            && effect.outcome != FixOutcome::Resolved);
+    end(withReports(remains                                   ? ExitCode::Failures
+                        : effect.symptoms.unchecked.isEmpty() ? ExitCode::NoProblems
+                                                              : ExitCode::PartlyDiagnosed));
 }
 
 void FixCommand::printNextCandidate()
@@ -459,33 +580,6 @@ void FixCommand::printNextCandidate()
                      {}, m_terminal, m_phrases);
     }
     end(withReports(ExitCode::Failures));
-}
-
-/// The effects of a component becoming healthy again take time to appear.
-void FixCommand::compare()
-{
-    const QVector<CauseVerdict> &causes = m_investigation.diagnosis().causes;
-    const bool isGone = std::ranges::none_of(causes, [this](const CauseVerdict &cause) {
-        // The same cause on a node that the plan left out needs its own fix.
-        return cause.id == m_plan.cause
-            && (std::ranges::count(m_plan.nodes(), cause.node, &Node::id) > 0
-                || !m_investigation.currentCase().node(cause.node));
-    });
-    if (!isGone && !m_symptomsDeadline->hasExpired()) {
-        if (!std::exchange(m_recheckAnnounced, true)) {
-            m_terminal.say(
-                CliText::tr("The component is healthy, but some symptoms remain. Rechecking for up to %1 s.")
-                    .arg((m_symptomsDeadline->remainingTime() + 999) / 1000));
-        }
-        diagnoseAgain();
-        return;
-    }
-    const QVector<TextLine> lines = comparisonLines(m_plan, m_investigation.diagnosis(), m_phrases);
-    if (!printsJson() && !m_plan.isRecovery()) {
-        m_terminal.print(lines);
-    }
-    const bool remains = std::ranges::count(causes, m_plan.cause, &CauseVerdict::id) > 0;
-    end(withReports(!remains ? ExitCode::NoProblems : ExitCode::Failures));
 }
 
 /// Delayed.
@@ -505,7 +599,7 @@ void FixCommand::printJson(const QByteArray &json)
     const QString &file = m_arguments.outputs.json;
     if (file.isEmpty()) {
         m_terminal.print(QString::fromUtf8(json));
-    } else if (auto written = writeFile(file, json); !written) {
+    } else if (auto written = writeExport(file, json, m_terminal); !written) {
         m_terminal.say(m_phrases.error(written.error()));
         end(ExitCode::UsageOrInternal);
     }
@@ -537,11 +631,6 @@ std::optional<FixRun> FixCommand::named() const
 
 void FixCommand::printUnknown()
 {
-    if (const auto why = m_fixRunner.unreadable(m_arguments.targets.value(0))) {
-        m_terminal.say(Terminal::harmless(m_phrases.error(*why)));
-        end(ExitCode::UsageOrInternal);
-        return;
-    }
     m_terminal.say(CliText::tr("Fix run %1 not found; see gordianctl fix status")
                        .arg(Terminal::harmless(m_arguments.targets.value(0))));
     end(ExitCode::UsageOrInternal);
@@ -559,7 +648,7 @@ void FixCommand::adoptNext()
 void FixCommand::onAdopted(const QVector<FixRun> &fixRuns)
 {
     const NodeRecord *record = m_investigation.currentCase().node(m_toAdopt.takeFirst());
-    if (fixRuns.isEmpty() && record != nullptr) {
+    if (fixRuns.isEmpty() && record != nullptr && !m_hasAdoptionFailed) {
         m_terminal.say(
             CliText::tr("No fixes to take over on %1: none are missing from this computer's fix history.")
                 .arg(Terminal::harmless(record->node.endpoint.display())));
@@ -588,16 +677,12 @@ void FixCommand::printFixRuns(const QVector<FixRun> &all)
     }
     for (const FixRun &fixRun : all) {
         if (!m_arguments.hasJson()) {
-            const Node &node = fixRun.plan.node;
-            m_terminal.print(
-                QStringLiteral("%1\t%2\t%3\t%4\n")
-                    .arg(fixRun.plan.id,
-                         Terminal::harmless(node.name.isEmpty() ? node.endpoint.host : node.name),
-                         fixRun.plan.fix.id, m_phrases.fixRunState(fixRun.state)));
+            m_terminal.print(statusLine(fixRun, m_phrases));
         }
+        printDamage(fixRun, m_fixRunner, m_arguments, m_terminal);
     }
     const bool isWaiting = std::ranges::any_of(all, [](const FixRun &each) { return each.isUnfinished(); });
-    end(isWaiting ? ExitCode::Failures : ExitCode::NoProblems);
+    end(isWaiting || m_hasAdoptionFailed ? ExitCode::Failures : ExitCode::NoProblems);
 }
 
 void FixCommand::printTranscript()
@@ -605,6 +690,11 @@ void FixCommand::printTranscript()
     const auto known = named();
     if (!known) {
         printUnknown();
+        return;
+    }
+    printDamage(*known, m_fixRunner, m_arguments, m_terminal);
+    if (known->isPlanLost) {
+        end(ExitCode::Failures);
         return;
     }
     const FixRunRecord record = transcriptOf(*known, {});

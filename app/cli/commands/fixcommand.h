@@ -2,16 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// `fix list|plan|apply|resume|rollback|status`: diagnoses the nodes, shows available fixes, and applies one
-// once its plan is confirmed, or by its hash. Owned by main(); lives on the main thread; finished() carries
-// the exit code.
+// `fix list|plan|apply|resume|rollback|status|decline`, `recover` and `change`: diagnoses the nodes, shows
+// available fixes, and applies one once its plan is confirmed, or by its hash. Owned by main(); lives on the
+// main thread; finished() carries the exit code.
 
 #include "cli/commands/nodecommand.h"
 #include "cli/options/arguments.h"
 #include "cli/terminal.h"
 #include "report/phrases.h"
-#include "session/fixing/fixrunner.h"
-#include "session/fixing/reverttrial.h"
+#include "session/fixing/proposals.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
@@ -42,6 +41,7 @@ private:
     QVector<Offer> offers() const;
     void printOffers();
     void makePlan();
+    void planChanges();
     void printCause(const CauseVerdict &cause);
     void planRecovery(const QString &id, const Labels &answers);
     void reportPlanning(const Result<void> &begun);
@@ -64,24 +64,27 @@ private:
     void takeOutput(const QByteArray &bytes);
     void showOutput(const QByteArray &lines);
     void showAction(int action, ActionState state);
-    void awaitEffect();
-    void compare();
+    void onEffectKnown(const FixEffect &effect, bool isKept);
     void printNextCandidate();
     void diagnoseAgain();
     void end(ExitCode code);
 
     FixRunner m_fixRunner;
-    RevertTrial m_trial;
+    FixSession m_session;
+    ProposalRecorder m_proposalRecorder{ProposalStore(), m_fixRunner, m_session};
+    QVector<Change> m_changes;
     QStringList m_toAdopt; ///< nodes not yet queried
     QVector<FixRun> m_adopted;
     Plan m_plan;
     QString m_typedAnswers; ///< as options, for the command that repeats the plan
     QByteArray m_output; ///< current step's output, from the last line start; untrusted
     std::optional<int> m_silentAction; ///< the running step, until it prints something
-    std::optional<QDeadlineTimer> m_symptomsDeadline; ///< to clear
     std::optional<QDeadlineTimer> m_causeDeadline; ///< to show
     bool m_recheckAnnounced = false;
+    bool m_awaitsReport = false; ///< of a recovery: it shows the cluster as it is afterward
     bool m_isRevertRejected = false; ///< it has not helped, and is rolled back
+    bool m_wasUnhelpful = false;
+    bool m_hasAdoptionFailed = false;
     bool m_done = false;
 };
 

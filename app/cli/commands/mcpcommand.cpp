@@ -64,8 +64,7 @@ Result<ToolAccess> openForAssistant(const Arguments &arguments, const QVector<No
                             questions.collectOptions(),
                             arguments.auditLog.isEmpty() ? defaultAuditLog() : arguments.auditLog,
                             {},
-                            arguments.sharesApplicationData ? ApplicationData::Shared
-                                                            : ApplicationData::Withheld};
+                            ApplicationData(arguments.outputs.sharesApplicationData)};
     if (access.mayConnect) {
         investigation.addNodes(nodes);
         return access;
@@ -76,7 +75,7 @@ Result<ToolAccess> openForAssistant(const Arguments &arguments, const QVector<No
             return arguments.outputs.caseFile.isEmpty() ? Result<void>()
                                                         : investigation.saveAs(arguments.outputs.caseFile);
         })
-        .map([&] { return access; });
+        .transform([&] { return access; });
 }
 
 void McpCommand::start(const QVector<Node> &nodes)

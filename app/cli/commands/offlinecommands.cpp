@@ -5,9 +5,7 @@
 
 #include "casefile/casebudget.h"
 #include "casefile/casestore.h"
-#include "casefile/filetexts.h"
 #include "cli/clitext.h"
-#include "cli/explaintext.h"
 #include "cli/outputs.h"
 #include "cli/verdicttext.h"
 #include "collect/script.h"
@@ -15,6 +13,8 @@
 #include "core/productversion.h"
 #include "core/toolprobe.h"
 #include "diagnose/diagnose.h"
+#include "import/filetexts.h"
+#include "import/pastedtext.h"
 #include "knowledge/runbookindex.h"
 #include "report/document/causepage.h"
 #include "report/document/distributionpage.h"
@@ -23,6 +23,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -36,11 +37,53 @@ ExitCode reportProblem(const Error &error, Terminal &terminal, const Phrases &ph
     return ExitCode::UsageOrInternal;
 }
 
-Result<void> persistCase(const QString &path, const Case &whole)
-{
-    const auto result = CaseStore::create(path, whole);
-    return result ? Result<void>() : tl::unexpected(result.error());
-}
+/// The file of --case. It is locked before any input is read, because it may be one of them.
+class CaseOutput {
+public:
+    explicit CaseOutput(const Arguments &arguments)
+        : m_path(arguments.outputs.caseFile),
+          m_isInput(isCaseFileAnInput(arguments))
+    {
+        if (!m_path.isEmpty()) {
+            m_store = CaseStore::reserve(m_path, OverwritePolicy::GordianFilesOnly,
+                                         std::chrono::seconds(m_isInput ? kLockSeconds : 0));
+        }
+    }
+
+    /// Other errors do not prevent the diagnosis, and are reported by write().
+    Result<void> checkNotInUse() const
+    {
+        return m_store || m_store.error().code != ErrorCode::InUse ? Result<void>()
+                                                                   : std::unexpected(m_store.error());
+    }
+
+    Result<void> write(const Case &whole, Terminal &terminal)
+    {
+        if (!m_store || !*m_store) {
+            return m_store ? Result<void>() : std::unexpected(m_store.error());
+        }
+        const auto store = *std::move(m_store);
+        const auto written =
+            store->fill(whole, m_isInput ? CaseStore::Origin::ThisFile : CaseStore::Origin::Elsewhere);
+        printKeptFile(m_path, store->takeKeptFile(), terminal);
+        return written;
+    }
+
+private:
+    static constexpr int kLockSeconds = 30; // for another addition to the same case
+
+    static bool isCaseFileAnInput(const Arguments &arguments)
+    {
+        const QFileInfo file(arguments.outputs.caseFile);
+        return file.exists() && std::ranges::any_of(arguments.targets, [&](const QString &input) {
+                   return QFileInfo(input) == file;
+               });
+    }
+
+    QString m_path;
+    bool m_isInput;
+    Result<std::unique_ptr<CaseStore>> m_store;
+};
 
 bool hasSameConclusions(const Diagnosis &one, const Diagnosis &other)
 {
@@ -55,8 +98,9 @@ bool hasSameConclusions(const Diagnosis &one, const Diagnosis &other)
 }
 
 /// `earlier`: the diagnosis before text was added to the case.
-ExitCode eval(const Case &investigated, const Arguments &arguments, const PluginHost &plugins,
-              Terminal &terminal, const Phrases &phrases, const std::optional<Diagnosis> &earlier = {})
+ExitCode eval(const Case &investigated, CaseOutput &output, const Arguments &arguments,
+              const PluginHost &plugins, Terminal &terminal, const Phrases &phrases,
+              const std::optional<Diagnosis> &earlier = {})
 {
     const DiagnosisEngine diagnostician(plugins.knowledge(), plugins.parsers());
     const Diagnosis diagnosis = diagnostician.diagnose(investigated);
@@ -71,11 +115,10 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
         printVerdict(input, arguments, command, {}, terminal, phrases);
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);
-    const QString &caseFile = arguments.outputs.caseFile;
-    if (auto kept = caseFile.isEmpty() ? Result<void>() : persistCase(caseFile, investigated); !kept) {
+    if (auto kept = output.write(investigated, terminal); !kept) {
         code = reportProblem(kept.error(), terminal, phrases);
     } else {
-        printCaseFileNotice(caseFile, investigated, terminal);
+        printCaseFileNotice(arguments.outputs.caseFile, investigated, terminal);
     }
     const auto errors = writeOutputs(arguments.outputs, input, plugins, terminal, phrases);
     for (const Error &error : errors) {
@@ -129,16 +172,21 @@ Result<void> writePages(const KnowledgeBase &knowledge, const QString &directory
 ExitCode runReport(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                    const Phrases &phrases)
 {
-    const auto saved = CaseStore::read(arguments.targets.first());
-    return saved ? eval(*saved, arguments, plugins, terminal, phrases)
+    CaseOutput output(arguments);
+    const auto saved =
+        output.checkNotInUse().and_then([&] { return CaseStore::read(arguments.targets.first()); });
+    return saved ? eval(*saved, output, arguments, plugins, terminal, phrases)
                  : reportProblem(saved.error(), terminal, phrases);
 }
 
 ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                    const Phrases &phrases)
 {
-    const auto files =
-        separateSavedCase(arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")} : arguments.targets);
+    CaseOutput output(arguments);
+    const auto files = output.checkNotInUse().and_then([&] {
+        return separateSavedCase(arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")}
+                                                             : arguments.targets);
+    });
     if (!files) {
         return reportProblem(files.error(), terminal, phrases);
     }
@@ -148,13 +196,13 @@ ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Termin
     if (saved && !raw.isEmpty() && pasted) {
         earlier = DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*saved);
         const OpenedFiles whole = readFollowUp(*saved, *earlier, pasted, plugins.knowledge());
-        pasted = whole.opened ? Result<Case>(*whole.opened) : tl::unexpected(whole.problems.first());
+        pasted = whole.opened ? Result<Case>(*whole.opened) : std::unexpected(whole.problems.first());
     }
     if (!pasted) {
         return reportProblem(pasted.error(), terminal, phrases);
     }
     warnIfTruncated(*pasted, terminal);
-    return eval(*pasted, arguments, plugins, terminal, phrases, earlier);
+    return eval(*pasted, output, arguments, plugins, terminal, phrases, earlier);
 }
 
 ExitCode runApiDiagnosis(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
@@ -164,10 +212,12 @@ ExitCode runApiDiagnosis(const Arguments &arguments, const PluginHost &plugins, 
         arguments.kubeconfig,      arguments.context,
         arguments.space,           arguments.targets.value(0),
         arguments.allowedCommands, [&](const QString &prompt) { terminal.say(prompt); }};
-    const auto collected =
-        checkOutputsWritable(arguments.outputs).and_then([&] { return caseFromKubeconfig(request); });
+    CaseOutput output(arguments);
+    const auto collected = output.checkNotInUse()
+                               .and_then([&] { return checkOutputsWritable(arguments.outputs); })
+                               .and_then([&] { return caseFromKubeconfig(request); });
     if (collected) {
-        return eval(*collected, arguments, plugins, terminal, phrases);
+        return eval(*collected, output, arguments, plugins, terminal, phrases);
     }
     const ErrorCode code = collected.error().code;
     const ExitCode other = reportProblem(collected.error(), terminal, phrases);

@@ -102,6 +102,10 @@ void OpinionCommand::send()
             m_terminal.say(CliText::tr("The model calls %1").arg(visibleLine(call)));
         }
     });
+    connect(m_opinion, &SecondOpinion::proposed, this, [this](const QString &id) {
+        m_terminal.say(CliText::tr("The model has proposed a change. To review it: %1")
+                           .arg(fixCommandLine(m_arguments, u"apply"_s, id)));
+    });
     connect(m_opinion, &SecondOpinion::answered, this, [this] { conclude({}); });
     connect(m_opinion, &SecondOpinion::failed, this,
             [this](const ModelFailure &why) { conclude(modelFailureText(why, m_phrases)); });

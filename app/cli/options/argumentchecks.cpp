@@ -48,9 +48,16 @@ Result<void> checkStdoutUse(const Arguments &arguments)
 Result<void> checkFix(const Arguments &arguments)
 {
     const qsizetype count = arguments.targets.size();
+    if (arguments.fixVerb == FixVerb::Decline) {
+        return usageCheck(count == 1, CliText::tr("specify one proposal; see gordianctl fix list"));
+    }
     if (arguments.fixVerb >= FixVerb::Resume) {
         return usageCheck(count == 1 || (count == 0 && arguments.fixVerb == FixVerb::Status),
                           CliText::tr("specify one fix run ID; see gordianctl fix status"));
+    }
+    if (arguments.isChange && arguments.changes.isEmpty()) {
+        return usageError(
+            CliText::tr("specify what to change with --object KIND:NAME; see gordianctl change --help"));
     }
     if (arguments.fix.isEmpty() && arguments.isRecovery) {
         return {};
@@ -208,7 +215,7 @@ Result<void> checkOutputPaths(const Arguments &arguments)
 
 } // namespace
 
-tl::unexpected<Error> usageError(const QString &sentence)
+std::unexpected<Error> usageError(const QString &sentence)
 {
     return failure(ErrorCode::Malformed, sentence);
 }

@@ -8,7 +8,7 @@
 
 namespace gordian {
 
-tl::unexpected<Error> usageError(const QString &sentence);
+std::unexpected<Error> usageError(const QString &sentence);
 /// A usage error unless `isValid`.
 Result<void> usageCheck(bool isValid, const QString &sentence);
 

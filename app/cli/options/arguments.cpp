@@ -9,6 +9,10 @@ namespace gordian {
 
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id)
 {
+    if (arguments.isChange) {
+        return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("change")}
+                         + arguments.connectionWords + arguments.changeWords);
+    }
     if (arguments.isRecovery) {
         return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
                          + arguments.connectionWords);

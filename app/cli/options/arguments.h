@@ -44,7 +44,7 @@ enum class Command {
 };
 
 /// `fix` subcommands. Those from Resume on take an optional fix ID.
-enum class FixVerb { List, Plan, Apply, Adopt, Resume, Rollback, Abandon, Status };
+enum class FixVerb { List, Plan, Apply, Adopt, Resume, Rollback, Abandon, Decline, Status };
 
 struct Outputs {
     QString caseFile;
@@ -58,6 +58,7 @@ struct Outputs {
     bool embedCase = false;
     bool appendix = false;
     bool anonymize = false; ///< reports only; not the case file or terminal output
+    bool sharesApplicationData = false; ///< with a model: in the brief, and through the tools
 
     static bool isStandardOutput(const QString &path) { return path == QLatin1String("-"); }
     bool hasReport() const
@@ -119,6 +120,9 @@ struct Arguments {
     FixVerb fixVerb = FixVerb::List;
     QString fix; ///< its id, or that of a recovery; empty: the next step of the diagnosis
     QString yes; ///< hash of the plan to apply
+    bool isChange = false; ///< the fix is made from `changes`
+    QVector<Labels> changes; ///< as typed: the members of remedy/changejson.h, and "file" for --to-file
+    QStringList changeWords; ///< their options
     bool isRecovery = false; ///< `fix` names a recovery; if empty, they are listed
     Labels answers; ///< to the options of the fix or recovery
     QString confirmation; ///< passes the point of no return
@@ -130,7 +134,6 @@ struct Arguments {
     std::optional<int> timeoutSeconds;
     std::optional<int> apiKeyFd;
     QString question;
-    bool sharesApplicationData = false;
     bool sendsRealNames = false;
     bool sendsWithoutPrompt = false;
     bool showsRequest = false;

@@ -257,6 +257,7 @@ Result<Arguments> CommandLine::parse(CLI::App *command, const QStringList &given
     m_arguments.command = entry.command;
     m_arguments.fixVerb = entry.fixVerb;
     m_arguments.isRecovery = entry.name == u"recover";
+    m_arguments.isChange = entry.name == u"change";
     m_arguments.networkTests = entry.command != Command::Discover && !m_arguments.isRecovery;
     m_arguments.verbose = entry.name == u"network"; // its tables are what was asked for
     listedOptions(command);
@@ -282,7 +283,7 @@ Result<Arguments> CommandLine::parse(CLI::App *command, const QStringList &given
     m_arguments.readsApi = entry.name == u"diagnose" && asksForApi(m_arguments);
     return m_status.and_then([&] { return parsed; })
         .and_then([&] { return checkArguments(m_arguments, entry.name, m_givenOptions); })
-        .map([&] { return m_arguments; });
+        .transform([&] { return m_arguments; });
 }
 
 QVector<TextLine> helpSection(const QString &title, const QVector<TextLine> &lines)
@@ -364,7 +365,7 @@ Result<Arguments> parseArguments(const QStringList &given)
     }
     return usageError(
         words.first() == u"fix"
-            ? CliText::tr("fix takes list, plan, apply, status, resume, rollback, abandon or adopt")
+            ? CliText::tr("fix takes list, plan, apply, status, resume, rollback, abandon, adopt or decline")
             : CliText::tr("clusters takes list, add, history, schedule, check, silence or remove"));
 }
 

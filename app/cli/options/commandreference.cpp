@@ -53,7 +53,7 @@ QVector<CommandEntry> diagnosisCommands()
                 CliText::tr("Show what changed between two saved checks"),
                 u"compare before.gordian after.gordian"_s),
         command(Command::Mcp, u"mcp  [NODE...]"_s,
-                CliText::tr("Serve read-only tools to an AI assistant over MCP"),
+                CliText::tr("Let an AI assistant inspect nodes and propose changes, over MCP"),
                 u"mcp --cluster prod\nmcp --from outage.gordian"_s),
         command(Command::SecondOpinion, u"second-opinion  NODE..."_s,
                 CliText::tr("Ask your own language model about a diagnosis"),
@@ -72,6 +72,12 @@ QVector<CommandEntry> otherCommands()
     return {
         command(Command::Fix, u"fix  [COMMAND] NODE..."_s,
                 CliText::tr("Diagnose, preview and apply a fix; or manage fixes"), u"fix --cluster prod"_s),
+        command(Command::Fix, u"change  NODE... --object KIND:NAME"_s,
+                CliText::tr("Change a setting, file or object, with a preview and a rollback"),
+                u"change admin@w1 --object setting:oom_score --in /etc/containerd/config.toml --to 0\n"
+                "change admin@cp1 --object 'apiObject:ConfigMap kube-system/coredns' --do regenerate\n"
+                "change --cluster prod --on w1 --object sysctl:net.ipv4.ip_forward --to 1 --dry-run"_s,
+                FixVerb::Apply),
         command(Command::Clusters, u"clusters  COMMAND"_s, CliText::tr("Manage saved clusters")),
         command(Command::Report, u"report  CASE"_s,
                 CliText::tr("Diagnose a saved case again and export a report"),
@@ -122,6 +128,9 @@ QVector<CommandEntry> subcommands()
         command(Command::Fix, u"fix abandon  ID"_s,
                 CliText::tr("Abandon an interrupted fix without rolling it back"), u"fix abandon ID"_s,
                 FixVerb::Abandon),
+        command(Command::Fix, u"fix decline  PROPOSAL"_s,
+                CliText::tr("Decline what an AI assistant has proposed"), u"fix decline proposal-3fa9c1"_s,
+                FixVerb::Decline),
         command(Command::Fix, u"fix adopt  NODE..."_s,
                 CliText::tr("Take over fixes that were started from another workstation"),
                 u"fix adopt admin@w1"_s, FixVerb::Adopt),
@@ -218,15 +227,16 @@ QVector<OptionEntry> marked(bool OptionEntry::*mark, QVector<OptionEntry> option
 struct Scopes {
     QString checks = u"diagnose,network,preflight"_s;
     QString demo = u"diagnose,network,discover,mcp,second-opinion,fix list,fix plan,fix apply,fix adopt"_s;
-    QString nodes = demo + u",preflight,recover"_s;
+    QString nodes = demo + u",preflight,recover,change"_s;
     QString login = nodes + u",fix resume,fix rollback"_s;
     QString sudo = login + u",clusters add"_s;
     QString route = sudo + u",nodes"_s;
-    QString fixes = u"recover,fix list,fix plan,fix apply,fix resume,fix rollback,fix adopt"_s;
+    QString fixes = u"recover,change,fix list,fix plan,fix apply,fix resume,fix rollback,fix adopt"_s;
     QString diagnoses = checks + u",triage,report,second-opinion"_s;
-    QString reports = diagnoses + u",compare,recover,fix apply,fix status,fix resume,fix rollback"_s;
+    QString reports = diagnoses + u",compare,recover,change,fix apply,fix status,fix resume,fix rollback"_s;
     QString all = route + u","_s + reports
-        + u",explain,causes,probes,packs,fix abandon,clusters list,clusters history,clusters remove,"
+        + u",explain,causes,probes,packs,fix abandon,fix decline,clusters list,clusters history,clusters "
+          u"remove,"
           "clusters schedule,clusters check,clusters silence"_s;
 };
 
@@ -258,15 +268,55 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
                    CliText::tr("Check a reboot of this node, or of all nodes in turn (all)")),
             option(u"--certificates"_s, u"preflight"_s, assign(a.change, {kExpiry, {}}),
                    CliText::tr("List certificate expiry dates")),
-            option(u"--dry-run"_s, u"recover"_s, assign(a.fixVerb, FixVerb::Plan),
+            option(u"--dry-run"_s, u"recover,change"_s, assign(a.fixVerb, FixVerb::Plan),
                    CliText::tr("Show the plan and change nothing")),
             option(u"--confirm NAME"_s, u"recover,fix apply,fix resume"_s, into(a.confirmation),
                    CliText::tr("Pass the point of no return of the recovery with this name")),
             option(u"--fix ID"_s, u"fix plan,fix apply"_s, into(a.fix),
                    CliText::tr("The fix or recovery to use (default: the next step of the diagnosis)")),
-            option(u"--yes HASH"_s, u"recover,fix apply"_s, into(a.yes),
+            option(u"--yes HASH"_s, u"recover,change,fix apply"_s, into(a.yes),
                    CliText::tr("Apply the plan with this hash, as printed by the preview")),
         };
+}
+
+QVector<OptionEntry> changeOptions(Arguments &a)
+{
+    const auto object = [&a](const QString &value) {
+        a.changeWords << u"--object="_s + value;
+        // The node stays the same until --on names another. So --on may come before the first object.
+        const Labels previous = a.changes.value(a.changes.size() - 1);
+        a.changes.resize(a.changes.size() + (previous.isEmpty() || previous.contains(u"kind"_s) ? 1 : 0));
+        a.changes.last() = {{u"node"_s, previous.value(u"node"_s)},
+                            {u"kind"_s, value.section(u':', 0, 0)},
+                            {u"name"_s, value.section(u':', 1)}};
+        return usageCheck(value.indexOf(u':') > 0,
+                          CliText::tr("--object expects KIND:NAME, such as flag:--node-ip"));
+    };
+    const auto member = [&a](const QString &usage, const QString &key, const QString &summary) {
+        const QString name = usage.section(u' ', 0, 0);
+        const auto set = [&a, name, key](const QString &value) {
+            a.changeWords << name + u'=' + value;
+            Labels &change = a.changes.isEmpty() ? a.changes.emplace_back() : a.changes.last();
+            const bool isOwn = key == u"node" || (change.contains(u"kind"_s) && !change.contains(key));
+            change.insert(key, value);
+            return usageCheck(isOwn,
+                              CliText::tr("%1 belongs to the --object before it, and only once").arg(name));
+        };
+        return option(usage, u"change"_s, set, summary);
+    };
+    return {
+        option(u"--object KIND:NAME"_s, u"change"_s, object,
+               CliText::tr("What to change (repeatable). KIND: setting, flag, file, unit, sysctl, module, "
+                           "mount, image, link, route, rule, apiField, apiObject")),
+        member(u"--on NODE"_s, u"node"_s, CliText::tr("Its node, if there are several")),
+        member(u"--in CONTAINER"_s, u"in"_s, CliText::tr("The file or API object that has it")),
+        member(u"--do OPERATION"_s, u"operation"_s,
+               CliText::tr("set (default), remove, rename, replace, move, copy, fetch, mode, reinstall, "
+                           "regenerate, restart, undo, revert")),
+        member(u"--to VALUE"_s, u"value"_s, CliText::tr("The new value")),
+        member(u"--to-file FILE"_s, u"file"_s, CliText::tr("Read the new value from this file")),
+        member(u"--old TEXT"_s, u"current"_s, CliText::tr("The text to replace")),
+    };
 }
 
 QVector<OptionEntry> scheduleOptions(Arguments &a)
@@ -327,8 +377,6 @@ QVector<OptionEntry> assistantOptions(Arguments &a)
                CliText::tr("Time limit in seconds (default: 300)")),
         option(u"--real-names"_s, opinion, into(a.sendsRealNames),
                CliText::tr("Do not anonymize what is sent")),
-        option(u"--share-application-data"_s, both, into(a.sharesApplicationData),
-               CliText::tr("Let the model read application logs and ConfigMaps")),
         option(u"--show-request"_s, opinion, into(a.showsRequest),
                CliText::tr("Print the request and send nothing")),
         option(u"--send"_s, opinion, into(a.sendsWithoutPrompt), CliText::tr("Send without confirmation")),
@@ -366,7 +414,8 @@ QVector<OptionEntry> connectionOptions(Arguments &a, const Scopes &in)
         option(u"--cluster NAME"_s, in.nodes, into(a.cluster),
                CliText::tr("Use the nodes of a saved cluster and record the check"),
                u"--inventory,--local"_s),
-        option(u"--baseline CASE"_s, u"diagnose,network,mcp,second-opinion,fix list,fix plan,fix apply"_s,
+        option(u"--baseline CASE"_s,
+               u"diagnose,network,mcp,second-opinion,change,fix list,fix plan,fix apply"_s,
                into(a.baselineFile),
                CliText::tr("Compare with this saved case instead of the last healthy check")),
         option(u"--identity FILE"_s, in.route, into(a.identityFiles),
@@ -431,7 +480,7 @@ QVector<OptionEntry> outputOptions(Arguments &a, const Scopes &in)
         option(u"--runbooks DIRECTORY"_s, u"causes"_s, into(a.runbookDirectory),
                CliText::tr("Write the runbook of every cause to this directory")),
         option(u"--case FILE"_s, in.diagnoses + u",discover,fix status,"_s + in.fixes, into(out.caseFile),
-               CliText::tr("Save the case to this file, replacing any case in it")),
+               CliText::tr("Save the case to this file; another case in it is kept beside it")),
         option(u"--html FILE"_s, in.reports, into(out.html), CliText::tr("Write HTML; - is standard output")),
         option(u"--json [=FILE]"_s, in.reports + u",nodes,"_s + in.fixes, json,
                CliText::tr("Print JSON, or write it to FILE")),
@@ -442,6 +491,8 @@ QVector<OptionEntry> outputOptions(Arguments &a, const Scopes &in)
                CliText::tr("Write certificate expiry dates as iCalendar")),
         option(u"--brief FILE"_s, in.diagnoses, into(out.brief),
                CliText::tr("Write a brief for an AI assistant")),
+        option(u"--share-application-data"_s, in.diagnoses + u",mcp"_s, into(out.sharesApplicationData),
+               CliText::tr("Let the model read application logs and ConfigMaps")),
         option(u"--appendix"_s, in.reports, into(out.appendix),
                CliText::tr("Include all findings, the timeline and the commands run")),
         option(u"--embed-case"_s, in.reports, into(out.embedCase),
@@ -478,10 +529,10 @@ QVector<OptionEntry> commonOptions(Arguments &a, const Scopes &in)
         option(u"--fail-on warn|fail"_s, in.checks + u",triage,report,explain"_s, failOn,
                CliText::tr("Minimum severity that results in exit code 3")),
         option(u"--lang en|ru"_s, in.all, language, CliText::tr("Output language")),
-        option(u"-q,--quiet"_s, in.checks + u",recover,discover,fix apply,fix resume,fix rollback"_s,
+        option(u"-q,--quiet"_s, in.checks + u",recover,change,discover,fix apply,fix resume,fix rollback"_s,
                into(a.quiet), CliText::tr("Hide progress (also -q)")),
-        option(u"--verbose"_s, in.checks + u",triage,report,recover,fix plan,fix apply"_s, into(a.verbose),
-               CliText::tr("Print the whole diagnosis, and every script of a plan")),
+        option(u"--verbose"_s, in.checks + u",triage,report,recover,change,fix plan,fix apply"_s,
+               into(a.verbose), CliText::tr("Print the whole diagnosis, and every script of a plan")),
         option(u"--log FILE"_s, in.all, into(a.logFile), CliText::tr("Write a debug log")),
     };
 }
@@ -496,8 +547,8 @@ QVector<CommandEntry> commandEntries()
 QVector<OptionEntry> optionEntries(Arguments &arguments)
 {
     const Scopes in;
-    return maintenanceOptions(arguments) + scheduleOptions(arguments) + assistantOptions(arguments)
-        + kubeconfigOptions(arguments)
+    return changeOptions(arguments) + maintenanceOptions(arguments) + scheduleOptions(arguments)
+        + assistantOptions(arguments) + kubeconfigOptions(arguments)
         + marked(&OptionEntry::isForConnecting, connectionOptions(arguments, in))
         + collectionOptions(arguments, in) + outputOptions(arguments, in)
         + marked(&OptionEntry::isForConnecting, packOptions(arguments, in))

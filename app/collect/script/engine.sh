@@ -43,35 +43,24 @@ gn_lock() { read -r gn_a <&7; }
 gn_free() { echo >&7; }
 
 # Filters all data that leaves the node, redacting secrets by pattern. The first line gives the frame mark and the byte
-# limit, and one newline is added after the last (see guard/script/filter.awk). Without awk, each line that might hold a
-# secret is withheld entirely.
+# limit, and one newline is added after the last (see guard/script/filter.awk).
 gn_clean() {
     trap - PIPE
-    if have awk; then
-        # awk buffers a whole line: an endless one must not exhaust the memory of the node.
-        ulimit -v 1000000
-        awk "$gn_filter"
-        return
-    fi
-    read -r gn_a gn_b
-    [ "$gn_b" != 0 ] || gn_b=1000000000
-    sed -e "/^$gn_a M /d" -e "/^$gn_a /b" -e "/$gt_suspect/s/.*/withheld/" -e '${/^$/d' -e '}' | head -c "$gn_b"
+    # awk buffers a whole line: an endless one must not exhaust the memory of the node.
+    ulimit -v 1000000
+    awk "$gn_filter"
 } 2>/dev/null
 
 # The last $1 bytes of input, in whole lines: a partial line could expose a secret whose name is cut off.
 # Replaces the calling shell, so use it last in a pipeline.
 gn_last() {
-    if have awk; then
-        exec awk -v most="$1" '
-            {
-                line[NR] = $0
-                size += length($0) + 1
-                while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] }
-            }
-            END { while (gone < NR) print line[++gone] }'
-    else
-        tail -c "$1"
-    fi
+    exec awk -v most="$1" '
+        {
+            line[NR] = $0
+            size += length($0) + 1
+            while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] }
+        }
+        END { while (gone < NR) print line[++gone] }'
 }
 
 # The probe itself.
@@ -570,12 +559,13 @@ gn_allowed() {
     for gn_f in $gn_configs; do gx_kubeconfig "$gn_f" || return 1; done
 }
 
-# A tool used by this script is untrusted: every probe is reported as skipped, without starting a process.
+# gn_refuse STATE WHAT: a tool used by this script is untrusted or missing. Every probe is reported as skipped, without
+# starting a process.
 gn_refuse() {
     gn_i=0
     while [ $((gn_i += 1)) -le "$gn_probes" ]; do
         "gn_q$gn_i"
-        echo "$gn_n S $gn_w $gn_id changeable - 0$NL$gn_unsafe$NL$gn_n E $gn_w $gn_id"
+        echo "$gn_n S $gn_w $gn_id $1 - 0$NL$2$NL$gn_n E $gn_w $gn_id"
     done
     echo "$gn_n W $gn_w"
 }
@@ -614,7 +604,12 @@ gn_wave() {
     gn_w=$((gn_w + 1)) gn_par=$(($1 <= 3 ? $1 : $1 / PACE > 3 ? $1 / PACE : 3)) gn_total=$(($2 * PACE))
     shift 2
     [ -z "$gn_unsafe" ] || {
-        gn_refuse
+        gn_refuse changeable "$gn_unsafe"
+        return
+    }
+    # The secret filter needs it, and nothing leaves the node unfiltered.
+    have awk || {
+        gn_refuse missing awk
         return
     }
     gn_gate
@@ -689,6 +684,8 @@ if [ "$gn_uid" = 0 ] && [ -z "$ROOT" ]; then
     [ ! -e "$gx_box/withheld/crictl" ] || gn_unusable=crictl
 fi
 gn_strict=$gt_good gt_root=$ROOT gt_daemons=1
+[ -n "$gn_unsafe" ] || gn_ask_systemd
+gn_ask_settings
 echo "$gn_n B"
 gn_pace
 # A CPU quota or a low priority does not show in the load, but in the time that this script has taken so far.

@@ -30,7 +30,8 @@ NL='
 '
 
 # Detects the Kubernetes distribution and its paths. Filled from plugins/distributions.
-gn_kind= gp_above= gp_path_data= gp_path_config= gp_path_programs= gp_path_runtime_socket= gp_path_runtime_config=
+LAYOUT= gn_kind= gp_above= gp_roles=
+gp_path_data= gp_path_config= gp_path_programs= gp_path_runtime_socket= gp_path_runtime_config=
 @PLACES@
 
 # Also true for a withheld program (searchpath.sh): it must not be diagnosed as missing.
@@ -105,6 +106,18 @@ gn_may() {
     fi
 }
 
+# reads FILE...: for files that a setting names, and that are not read with `show`. If another account can change one,
+# it ends the probe like `requires`, or the subshell that calls it.
+reads() {
+    [ "$gn_uid" = 0 ] || return 0
+    for gn_v; do
+        [ ! -f "$gn_v" ] || gt_trusted "${gn_v#"$ROOT"}" || {
+            printf '\n%s\n' "$gt_why" >&2
+            exit 122
+        }
+    done
+}
+
 # Section names are paths on the node, without $ROOT.
 show() {
     gn_learn "$@"
@@ -133,7 +146,7 @@ gn_small() {
 # Prints only the certificate, even if stored with its key.
 certs() {
     gn_learn "$@"
-    if [ $# -gt 2 ] && have awk; then
+    if [ $# -gt 2 ]; then
         gn_certs gn_name "$@" | awk 'NR % 2 { print; next } { inside = 0
             while ((getline line < $0) > 0) {
                 if (line ~ /^-----BEGIN CERTIFICATE-----/) inside = 1
@@ -274,13 +287,78 @@ option() {
     [ -n "$gn_v" ]
 }
 
+gn_relocate() {
+    [ "$gp_path_data" != /nowhere ] && option gn_y data-dir DATA_DIR -d || return 0
+    case $gn_y in *[!A-Za-z0-9/._-]* | *..*) ;; /?*) gp_moved "${gn_y%/}" ;; esac
+}
+
+# Sets gn_y to "PROGRAM/FIRST-ARGUMENT" of the unit file $1.
+gn_command() {
+    gn_y=
+    while read -r gn_x || [ -n "$gn_x" ]; do
+        case $gn_y$gn_x in ExecStart=?*) gn_y="$gn_y${gn_x%\\} " ;; *) continue ;; esac
+        case $gn_x in *\\) ;; *) break ;; esac
+    done <"$1"
+    set -f
+    # shellcheck disable=SC2086 # the words
+    set -- $gn_y
+    set +f
+    gn_y=${1##*/}/${2#[\"\']} gn_y=${gn_y%[\"\']}
+}
+
+# Directories outlive a role, and an installer can name the unit as it likes. So the role is that of the first unit
+# that is in use: a standard one, or else any that runs the distribution's program.
+gn_ask_systemd() {
+    [ -n "$gp_roles" ] && have systemctl && have timeout || return 0
+    gn_z=$gp_roles gn_l=
+    for gn_f in "$ROOT"/etc/systemd/system/*.service; do
+        gn_v=${gn_f##*/} gn_v=${gn_v%.service}
+        case $gn_v in *[!A-Za-z0-9._-]* | [.-]*) continue ;; esac
+        [ -f "$gn_f" ] && [ -r "$gn_f" ] && gn_command "$gn_f" || continue
+        for gn_k in $gp_roles; do [ "${gn_k##*:}" != "$gn_y" ] || gn_z="$gn_z ${gn_k%%:*}:$gn_v:"; done
+    done
+    for gn_k in $gn_z; do gn_k=${gn_k#*:} gn_l="$gn_l ${gn_k%%:*}.service"; done
+    # shellcheck disable=SC2086 # one word a unit
+    gn_l=$NL$(timeout 3 systemctl show -p Id,ActiveState,UnitFileState $gn_l 2>/dev/null </dev/null)$NL
+    for gn_k in $gn_z; do
+        gn_v=${gn_k#*:} gn_v=${gn_v%%:*}
+        case $gn_l in *"${NL}Id=$gn_v.service$NL"*) ;; *) continue ;; esac
+        gn_y=${gn_l#*"${NL}Id=$gn_v.service$NL"}
+        case ${gn_y%%Id=*} in
+        *ActiveState=activ* | *ActiveState=failed* | *UnitFileState=enabled*) ;;
+        *) continue ;;
+        esac
+        gp_use "${gn_k%%:*}"
+        [ "$gn_v" = "$gp_unit_kubelet" ] || gp_unit_kubelet=$gn_v LAYOUT="renamed to $gn_v$NL"
+        gn_relocate
+        return
+    done
+}
+
+# A distribution's own directory counts only if its programs are told to use it. LAYOUT tells the workstation.
+gn_ask_settings() {
+    [ -n "$gp_roles" ] || return 0
+    if [ -s "$ROOT$gp_path_runtime_config" ] && [ -r "$ROOT$gp_path_runtime_config" ]; then
+        setting gn_y conf_dir "$ROOT$gp_path_runtime_config" || gn_default cni_config cni-config /etc/cni/net.d
+        setting gn_y bin_dir "$ROOT$gp_path_runtime_config" || gn_default cni_programs cni-programs /opt/cni/bin
+    fi
+    option gn_y kubelet-root-dir NONE || [ -d "$ROOT$gp_path_kubelet" ] || [ ! -d "$ROOT/var/lib/kubelet" ] ||
+        gn_y=/var/lib/kubelet
+    case $gn_y in
+    /var/lib/kubelet) gn_default kubelet kubelet "$gn_y" ;;
+    *[!A-Za-z0-9/._-]* | *..*) ;;
+    /?*) gp_path_kubelet=${gn_y%/} ;;
+    esac
+}
+
+# gn_default VARIABLE PLACE PATH
+gn_default() { eval "[ \"\$gp_path_$1\" = $3 ]" || eval "gp_path_$1=$3 LAYOUT=\"\${LAYOUT}default path.$2\$NL\""; }
+
 # A distribution with its own binaries and containerd. They go last in PATH, because k3s bundles a busybox.
 case $gp_path_programs in
 '' | /nowhere) ;;
 *)
-    if [ "$gp_path_data" != /nowhere ] && option gn_y data-dir DATA_DIR -d; then
-        case $gn_y in *[!A-Za-z0-9/._-]* | *..*) ;; /?*) gp_moved "${gn_y%/}" ;; esac
-    fi
+    gn_relocate
     [ -n "$ROOT" ] || PATH=$PATH:$gp_path_programs
     export CONTAINERD_ADDRESS="$gp_path_runtime_socket"
     # Its binary is all of Kubernetes, and slow to start. It recreates its config each time.

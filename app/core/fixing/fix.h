@@ -6,6 +6,7 @@
 // a pack, filled in from the evidence; app/fix turns it into a plan. Plain values, any thread.
 
 #include "core/distribution.h"
+#include "core/fixing/change.h"
 #include "core/fixing/options.h"
 
 #include <QByteArray>
@@ -27,6 +28,14 @@ struct TextChange {
         Append, ///< lines: appends `to`, unless `pattern` matches a line
         RemoveFromFlag, ///< removes `to` ("b" or "b=...") from "--flag=a,b=c" in the argument list at `path`
         Revert, ///< gives the settings that `path` names the values that they have in the earlier text `to`
+        // These work in any format. `path` has the one name of a setting (state/configfile.h), or the keys of
+        // an API field, and `to` is text as a person types it.
+        SetSetting,
+        RemoveSetting,
+        RenameSetting,
+        ReplaceText, ///< the only occurrence of the plain text `pattern` becomes `to`
+        Rewrite, ///< the whole text becomes `to`; a missing file is created
+        Regenerate, ///< like Rewrite, but keeps the settings that `to` does not have
     };
     Kind kind = Kind::Set;
     QStringList path; ///< keys; a number is a 0-based list index
@@ -39,6 +48,8 @@ struct TextChange {
 };
 
 enum class TextFormat { Toml, Yaml, Lines, Json };
+
+inline constexpr QLatin1String kPreviewDivider("<becomes>");
 
 struct Action {
     enum class Kind {
@@ -77,6 +88,17 @@ struct Action {
     QStringList field; ///< a text in `format` to apply `changes` to; empty: the one change names the field
     bool isOnControlPlane = false; ///< it runs once, on a control plane node, wherever the fault is
 
+    QString targets; ///< Command: prints what it is to change. The plan has the result in its place.
+    QString eachFact; ///< in a pack: the action is repeated for each value of this fact in the evidence
+
+    /// It changes nothing by itself, but makes the reader of a change notice. So its undo comes last.
+    bool isFollowUp = false;
+    // The planner replaces these with what they print or have.
+    QString generator; ///< Edit: a command that prints the `to` of its change
+    QString sourceFile; ///< Edit: has that text; Command: it is about to become the first of `touches`
+    QString sourceNode; ///< ID of the node with `sourceFile`; empty: the same one
+    QString preview; ///< Command: prints what it changes, the line kPreviewDivider, and the result
+
     friend bool operator==(const Action &, const Action &) = default;
 };
 
@@ -104,6 +126,8 @@ struct SettingTable {
     QStringList known;
     QStringList obsolete; ///< safe to remove once the binary rejects them
     QMap<QString, QString> renamed; ///< old name -> current name
+    QStringList hardening; ///< like `protectedNames`: settings that are made to improve security
+    QStringList weak; ///< the same, searched for in "NAME=VALUE": values of those that do not
 
     friend bool operator==(const SettingTable &, const SettingTable &) = default;
 };
@@ -129,6 +153,9 @@ struct Fix {
     int stage = 0; ///< a part runs after all those of earlier stages
     QStringList revisions = {}; ///< of the packs' fixes that it consists of (core/fixing/revision.h)
     QStringList reverts = {}; ///< IDs of the changes that it reverts; it is rolled back unless that helps
+    LocalizedText workaround = {}; ///< what stays broken or weaker; empty for a repair
+    QVector<Change> changes = {}; ///< that it was made from; empty for a pack's fix
+    Trial trial = Trial::None;
 
     friend bool operator==(const Fix &, const Fix &) = default;
 };

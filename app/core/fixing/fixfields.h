@@ -33,7 +33,24 @@ inline constexpr auto kFields<Action> = recordfields::all(
     fieldOf<FieldForm::IfSet>("isGuarded", &Action::isGuarded),
     fieldOf<FieldForm::IfSet>("apiObject", &Action::apiObject),
     fieldOf<FieldForm::IfSet>("field", &Action::field),
-    fieldOf<FieldForm::IfSet>("isOnControlPlane", &Action::isOnControlPlane));
+    fieldOf<FieldForm::IfSet>("isOnControlPlane", &Action::isOnControlPlane),
+    fieldOf<FieldForm::Omitted>("targets", &Action::targets),
+    fieldOf<FieldForm::Omitted>("eachFact", &Action::eachFact),
+    fieldOf<FieldForm::IfSet>("isFollowUp", &Action::isFollowUp),
+    fieldOf<FieldForm::Omitted>("generator", &Action::generator),
+    fieldOf<FieldForm::Omitted>("sourceFile", &Action::sourceFile),
+    fieldOf<FieldForm::Omitted>("sourceNode", &Action::sourceNode),
+    fieldOf<FieldForm::Omitted>("preview", &Action::preview));
+
+template <>
+inline constexpr auto kFields<ObjectRef> = recordfields::all(&ObjectRef::kind, &ObjectRef::name,
+                                                             &ObjectRef::in);
+
+template <>
+inline constexpr auto kFields<Change> = recordfields::all(&Change::node, &Change::object, &Change::operation,
+                                                          &Change::value, &Change::current, &Change::source,
+                                                          &Change::sourceName, &Change::referenceText,
+                                                          &Change::currentText);
 
 template <>
 inline constexpr auto
@@ -61,6 +78,8 @@ inline constexpr auto kFields<Fix> = recordfields::all(
     fieldOf<FieldForm::Omitted>("settings", &Fix::settings),
     fieldOf<FieldForm::Omitted>("options", &Fix::options), fieldOf<FieldForm::Omitted>("stage", &Fix::stage),
     fieldOf<FieldForm::Omitted>("revisions", &Fix::revisions),
-    fieldOf<FieldForm::IfSet>("reverts", &Fix::reverts));
+    fieldOf<FieldForm::IfSet>("reverts", &Fix::reverts),
+    fieldOf<FieldForm::IfSet>("workaround", &Fix::workaround),
+    fieldOf<FieldForm::Omitted>("changes", &Fix::changes), fieldOf<FieldForm::IfSet>("trial", &Fix::trial));
 
 } // namespace gordian

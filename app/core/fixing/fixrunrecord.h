@@ -107,6 +107,7 @@ struct FixRunRecord {
     QVector<Prediction> stays;
     QVector<FixRunEvent> events; ///< by time
     Incident incident;
+    bool isWorkaround = false;
     friend bool operator==(const FixRunRecord &, const FixRunRecord &) = default;
 };
 

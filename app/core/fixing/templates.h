@@ -22,6 +22,10 @@ template <typename Rewrite> void rewriteTemplates(Action &action, const Rewrite 
                           &action.undo, &action.was, &action.apiObject}) {
         rewrite(*text);
     }
+    // Only if it is set, so that it is not part of the revision of other actions.
+    if (!action.targets.isEmpty()) {
+        rewrite(action.targets);
+    }
     rewriteBytes(action.content);
     std::ranges::for_each(action.touches, rewrite);
     std::ranges::for_each(action.field, rewrite);

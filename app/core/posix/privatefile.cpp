@@ -55,7 +55,7 @@ Result<void> makePrivateFile(const QString &path)
     const int descriptor =
         ::open(QFile::encodeName(path).constData(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (descriptor < 0) {
-        return tl::unexpected(systemError(path));
+        return std::unexpected(systemError(path));
     }
     ::close(descriptor);
     return {};
@@ -65,7 +65,7 @@ Result<void> replaceAtomically(const QString &result, const QString &path)
 {
     if (!synced(result)
         || std::rename(QFile::encodeName(result).constData(), QFile::encodeName(path).constData()) != 0) {
-        return tl::unexpected(systemError(path));
+        return std::unexpected(systemError(path));
     }
     // The file is already in place: a failed directory sync only risks losing the new name on power loss.
     syncDirectory(QFileInfo(path).absolutePath());

@@ -39,13 +39,13 @@ bool isOnPseudoFs([[maybe_unused]] int descriptor)
 }
 
 /// `kind` is a key in report/phrases.cpp.
-tl::unexpected<Error> noFile(const QString &path, const char *kind, const char *detail)
+std::unexpected<Error> noFile(const QString &path, const char *kind, const char *detail)
 {
     return failure(ErrorCode::FileNotReadable, QLatin1String(detail),
                    {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QLatin1String(kind)}});
 }
 
-tl::unexpected<Error> systemError(ErrorCode code, const QString &path)
+std::unexpected<Error> systemError(ErrorCode code, const QString &path)
 {
     return failure(code, qt_error_string(errno), {{QStringLiteral("path"), path}});
 }
@@ -89,7 +89,7 @@ Result<void> openForAppending(QFile &device)
         const bool isUnread = errno == ENXIO; // fifo(7)
         auto failed = systemError(ErrorCode::FileNotWritable, path);
         if (isUnread) {
-            failed.value().context.insert(QStringLiteral("bound"), QStringLiteral("unread"));
+            failed.error().context.insert(QStringLiteral("bound"), QStringLiteral("unread"));
         }
         return failed;
     }

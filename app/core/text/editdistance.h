@@ -4,7 +4,8 @@
 
 // How far one text is from being a typo of another. Pure, any thread.
 
-#include <QString>
+#include <QMap>
+#include <QStringList>
 #include <QVector>
 
 #include <algorithm>
@@ -26,6 +27,29 @@ inline qsizetype editDistance(const QString &from, const QString &to)
         }
     }
     return row.last();
+}
+
+/// The candidate of which `name` is a misspelling. Empty if none is close enough, or if two are equally
+/// close.
+inline QString nearestName(const QString &name, const QStringList &candidates)
+{
+    constexpr qsizetype kMaxTypos = 2;
+    constexpr qsizetype kLettersPerTypo = 4; // short names are all close to each other
+    const auto lettersOf = [](const QString &text) -> QString {
+        return text.toLower().remove(u'-').remove(u'_');
+    };
+    const QString letters = lettersOf(name);
+    const qsizetype limit = std::min(kMaxTypos, name.size() / kLettersPerTypo);
+    QMap<qsizetype, QStringList> byDistance;
+    for (const QString &candidate : candidates) {
+        const QString other = lettersOf(candidate);
+        if (qAbs(other.size() - letters.size()) <= limit) {
+            byDistance[editDistance(letters, other)].append(candidate);
+        }
+    }
+    const bool isClear =
+        !byDistance.isEmpty() && byDistance.firstKey() <= limit && byDistance.first().size() == 1;
+    return isClear ? byDistance.first().first() : QString();
 }
 
 } // namespace gordian

@@ -39,4 +39,18 @@ LocalizedText LocalizedText::with(const QString &placeholder, const QString &val
     return copy;
 }
 
+LocalizedText joined(const LocalizedText &first, const char *separator, const LocalizedText &second)
+{
+    if (first.isEmpty() || second.isEmpty()) {
+        return first.isEmpty() ? second : first;
+    }
+    // As values, so that text from a node is not taken for a placeholder.
+    LocalizedText both;
+    for (const QString &language : first.byLanguage.keys()) {
+        both.byLanguage.insert(language, u'{' + language + u'}');
+        both.values.insert(language, first.in(language) + QLatin1String(separator) + second.in(language));
+    }
+    return both;
+}
+
 } // namespace gordian

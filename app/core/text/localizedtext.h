@@ -24,4 +24,16 @@ struct LocalizedText {
     friend bool operator==(const LocalizedText &, const LocalizedText &) = default;
 };
 
+/// For a sentence that the engine composes, and that a plan or a journal keeps in every language.
+inline LocalizedText bilingual(const char *english, const char *russian,
+                               const QMap<QString, QString> &values = {})
+{
+    return {{{QStringLiteral("en"), QString::fromUtf8(english)},
+             {QStringLiteral("ru"), QString::fromUtf8(russian)}},
+            values};
+}
+
+/// Either may be empty.
+LocalizedText joined(const LocalizedText &first, const char *separator, const LocalizedText &second);
+
 } // namespace gordian

@@ -10,6 +10,7 @@
 #include <yaml-cpp/eventhandler.h>
 
 #include <sstream>
+#include <utility>
 #include <vector>
 
 namespace gordian {
@@ -29,7 +30,12 @@ struct LimitExceeded {
 /// Sizes each collection as it closes: an alias counts as the size of its target.
 class YamlSizeCounter : public YAML::EventHandler {
 public:
-    void OnDocumentStart(const YAML::Mark &) override { }
+    void OnDocumentStart(const YAML::Mark &mark) override
+    {
+        if (std::exchange(m_hasDocument, true)) {
+            throw YAML::ParserException(mark, "more than one document");
+        }
+    }
     void OnDocumentEnd() override { }
     void OnNull(const YAML::Mark &mark, YAML::anchor_t anchor) override { weigh(mark, anchor); }
     void OnScalar(const YAML::Mark &mark, const std::string &, YAML::anchor_t anchor,
@@ -91,26 +97,40 @@ private:
         add(closed.mark, closed.weight);
     }
 
+    bool m_hasDocument = false;
     std::vector<Open> m_open;
     QHash<YAML::anchor_t, qint64> m_weights;
 };
+
+Result<YAML::Node> readTree(const QByteArray &text, bool mustBeSole)
+{
+    try {
+        std::istringstream stream(text.toStdString());
+        YamlSizeCounter scales;
+        YAML::Parser parser(stream);
+        if (parser.HandleNextDocument(scales) && mustBeSole) {
+            parser.HandleNextDocument(scales);
+        }
+        return YAML::Load(text.toStdString());
+    } catch (const LimitExceeded &reached) {
+        Error error = tooLarge({}, QLatin1String(reached.bound), reached.most);
+        error.context.insert(QStringLiteral("line"), QString::number(reached.line + 1));
+        return std::unexpected(error);
+    } catch (const YAML::Exception &problem) {
+        return std::unexpected(yamlError(problem));
+    }
+}
 
 } // namespace
 
 Result<YAML::Node> yamlTree(const QByteArray &text)
 {
-    try {
-        std::istringstream stream(text.toStdString());
-        YamlSizeCounter scales;
-        YAML::Parser(stream).HandleNextDocument(scales);
-        return YAML::Load(text.toStdString());
-    } catch (const LimitExceeded &reached) {
-        Error error = tooLarge({}, QLatin1String(reached.bound), reached.most);
-        error.context.insert(QStringLiteral("line"), QString::number(reached.line + 1));
-        return tl::unexpected(error);
-    } catch (const YAML::Exception &problem) {
-        return tl::unexpected(yamlError(problem));
-    }
+    return readTree(text, false);
+}
+
+Result<YAML::Node> soleYamlTree(const QByteArray &text)
+{
+    return readTree(text, true);
 }
 
 Error yamlError(const YAML::Exception &problem)

@@ -6,7 +6,6 @@
 #include <QDir>
 
 #include <io.h>
-#include <pthread.h>
 #include <windows.h>
 
 namespace gordian {
@@ -79,7 +78,7 @@ std::chrono::milliseconds cpuTime(std::thread::native_handle_type thread)
     FILETIME unused = {};
     FILETIME kernel = {};
     FILETIME user = {};
-    ::GetThreadTimes(::pthread_gethandle(thread), &unused, &unused, &kernel, &user);
+    ::GetThreadTimes(thread, &unused, &unused, &kernel, &user);
     const auto ticks = [](const FILETIME &time) {
         return qint64(time.dwHighDateTime) << 32 | time.dwLowDateTime;
     };
@@ -89,7 +88,7 @@ std::chrono::milliseconds cpuTime(std::thread::native_handle_type thread)
 
 void setIdlePriority(std::thread::native_handle_type thread)
 {
-    ::SetThreadPriority(::pthread_gethandle(thread), THREAD_PRIORITY_IDLE);
+    ::SetThreadPriority(thread, THREAD_PRIORITY_IDLE);
 }
 
 } // namespace gordian

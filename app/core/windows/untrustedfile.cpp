@@ -14,7 +14,7 @@ Result<void> openForReading(QFile &file)
     const auto refused = [&](ErrorCode code, const char *bound) {
         auto failed = failure(code, file.errorString(), {{QStringLiteral("path"), there.filePath()}});
         if (bound != nullptr) {
-            failed.value().context.insert(QStringLiteral("bound"), QLatin1String(bound));
+            failed.error().context.insert(QStringLiteral("bound"), QLatin1String(bound));
         }
         return failed;
     };

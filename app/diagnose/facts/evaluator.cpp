@@ -44,6 +44,13 @@ Evaluator::Evaluator(const FactStore &facts, const LogIndex &log, FindingOf find
 {
 }
 
+Evaluator Evaluator::restricted(LineFilter counts) const
+{
+    Evaluator result(m_facts, m_log, m_findingOf);
+    result.m_counts = std::move(counts);
+    return result;
+}
+
 EvalResult Evaluator::evaluate(const ExpressionPtr &condition, const QString &node)
 {
     if (!condition) {
@@ -297,7 +304,8 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
     LogEvidence ground{signature, {}};
     QStringList doubts;
     for (const LogLine &line : m_log.lines(node, condition.id)) {
-        if (!condition.in.isEmpty() && !condition.in.contains(line.reading->artifact.probe)) {
+        if ((!condition.in.isEmpty() && !condition.in.contains(line.reading->artifact.probe))
+            || (m_counts && !m_counts(*signature, line))) {
             continue;
         }
         const bool counts = line.over ? condition.history

@@ -25,6 +25,9 @@ public:
     /// `node` empty: the cluster, where "same node" means any. The knowledge owns the condition: results
     /// shared by many nodes are cached by its address.
     EvalResult evaluate(const ExpressionPtr &condition, const QString &node);
+    /// The same, but `seen` counts only the lines that `counts` accepts.
+    using LineFilter = std::function<bool(const Signature &, const LogLine &)>;
+    Evaluator restricted(LineFilter counts) const;
     /// The number of conditions evaluated so far, excluding cache hits.
     qsizetype evalCount() const { return m_evalCount; }
 
@@ -51,6 +54,7 @@ private:
     const FactStore &m_facts;
     const LogIndex &m_log;
     FindingOf m_findingOf;
+    LineFilter m_counts; ///< null: all lines
     Comparison m_comparison;
     qsizetype m_evalCount = 0;
     QHash<std::pair<const Expression *, QString>, EvalResult> m_silentResults; ///< by condition and stand-in

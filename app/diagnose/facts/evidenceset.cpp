@@ -25,7 +25,7 @@ void EvidenceSet::addOtherKeys(const EvidenceSet &other)
 {
     const QVector<const Fact *> own = facts;
     std::ranges::copy_if(other.facts, std::back_inserter(facts), [&](const Fact *fact) {
-        return std::ranges::count(own, fact->key, &Fact::key) == 0;
+        return !std::ranges::contains(own, fact->key, &Fact::key);
     });
     others += other.others;
     seen += other.seen;

@@ -5,6 +5,7 @@
 
 #include "core/freshness.h"
 #include "core/text/glob.h"
+#include "diagnose/facts/nodeplaces.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
 
@@ -91,8 +92,8 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
     for (const QString &node : std::as_const(m_nodes)) {
         addNode(node, byNode.value(node));
         setClock(node);
-        if (const auto data = facts(node, QStringLiteral("distribution.data-dir")); !data.isEmpty()) {
-            m_relocated.insert(node, distribution(node).movedTo(displayValue(data.first()->value)));
+        if (const auto installed = distributionAsInstalled(*this, node)) {
+            m_relocated.insert(node, *installed);
         }
     }
     findRepresentatives();
@@ -128,6 +129,11 @@ void FactStore::addObjects(const Artifact &artifact)
     if (artifact.probe == kObjectsProbe) {
         m_objects = objects;
         m_objectSource = artifact.node;
+        // Whatever the source, the store itself records what is missing from it.
+        const bool hasGaps = !objects->store.arePodsRead() || !objects->store.unfinishedLists().isEmpty();
+        if (hasGaps && !m_incomplete[artifact.node].contains(artifact.probe)) {
+            m_incomplete[artifact.node].append(artifact.probe);
+        }
     }
     for (const kube::Relation &each : objects->relations) {
         Fact &fact = m_relations.emplace_back();
@@ -267,7 +273,8 @@ qint64 FactStore::clockOffset(const QString &node) const
 
 QVector<const Fact *> FactStore::facts(const QString &node, const QString &key) const
 {
-    return m_facts.value(node).value(key);
+    const FactDeclaration *ofFirewall = FirewallFacts::provides(key) ? m_knowledge.fact(key) : nullptr;
+    return ofFirewall ? m_firewall.of(*this, node, *ofFirewall) : m_facts.value(node).value(key);
 }
 
 QVector<const Fact *> FactStore::factsWithTenantText(const QString &node, const QString &key) const
@@ -331,7 +338,8 @@ bool FactStore::isConclusive(const QString &node, const QStringList &probes, boo
     bool unanswered = false;
     for (const QString &probe : probes) {
         const ParsedArtifact *read = reading(node, probe);
-        if (!read) {
+        // API objects give facts, but cannot show that a log lacks a line.
+        if (!read || (!mustParse && probe == kObjectsProbe)) {
             continue;
         }
         const bool full = outputStatusOf(read->artifact, m_knowledge.probe(probe)) == Answer::Full

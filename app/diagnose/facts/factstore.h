@@ -7,6 +7,7 @@
 
 #include "core/case.h"
 #include "core/finding.h"
+#include "diagnose/facts/firewallfacts.h"
 #include "diagnose/facts/podstates.h"
 #include "diagnose/facts/reader.h"
 
@@ -133,6 +134,7 @@ private:
     QString m_objectSource;
     std::deque<Fact> m_relations; ///< between API objects
     std::unique_ptr<PodStates> m_pods;
+    FirewallFacts m_firewall;
 };
 
 } // namespace gordian

@@ -7,8 +7,6 @@
 
 #include <QHash>
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -187,7 +185,7 @@ void ParserWatchdog::WorkerPool::serve(const std::shared_ptr<WorkerPool> &bench,
         bench->waiting.pop_front();
         bench->working.push_back(run);
         run->by = self;
-        run->before = cpuTime(pthread_self());
+        run->before = cpuTime(self->thread.native_handle());
         lock.unlock();
         Parsed parsed = run->parse(bench->limits);
         lock.lock();

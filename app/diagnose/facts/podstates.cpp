@@ -38,7 +38,7 @@ QString workloadOfPod(QString pod)
 
 PodStates::PodStates(const FactStore &facts)
 {
-    constexpr qsizetype kMaxListed = 499; // the probe of older cases stopped there
+    constexpr qsizetype kMaxListed = 499; // in a case of format 1, the list ends there without a mark
     for (const Component &component : facts.knowledge().components()) {
         if (!component.objectPattern.isEmpty()) {
             m_pattern = std::make_unique<Pattern>(component.objectPattern.toStdString(), lineOptions());

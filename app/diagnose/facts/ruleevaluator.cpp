@@ -157,12 +157,20 @@ static bool withdrawIfIncomplete(EvalResult *answer, bool isForHealthyOutcome)
     return true;
 }
 
+/// A check that says why a component cannot start is only a warning while that component runs and is healthy.
+bool RuleEvaluator::isContradicted(const Check &check, const QString &node)
+{
+    const ExpressionPtr &runningIf = m_facts.knowledge().component(check.component)->runningIf;
+    return check.stopsComponent && check.before.isEmpty() && runningIf && holds(runningIf, node);
+}
+
 Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutputs *missing)
 {
     Finding result = undecidedFinding(check, node);
     result.title = m_textRenderer.fill(check.title, node, check.component, {});
     const auto conclude = [&](const Outcome &outcome, const EvidenceSet &evidenceSet) {
-        result.health = outcome.health;
+        result.health = outcome.health == Health::Failed && isContradicted(check, node) ? Health::Degraded
+                                                                                        : outcome.health;
         result.says = m_textRenderer.fill(outcome.says, node, check.component, evidenceSet);
         result.evidence = m_textRenderer.evidence(evidenceSet);
         result.reason = result.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;

@@ -54,6 +54,7 @@ public:
 
 private:
     bool holds(const ExpressionPtr &condition, const QString &node);
+    bool isContradicted(const Check &check, const QString &node);
     bool wasTruncated(const QString &node, const MissingOutputs &missing) const;
     Finding eval(const QString &node, const Check &check, MissingOutputs *missing);
     bool copyEvaluated(const QString &node, const Check &check, EvaluatedCheck &result);

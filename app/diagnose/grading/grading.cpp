@@ -9,6 +9,7 @@
 #include "diagnose/grading/candidate.h"
 #include "diagnose/grading/causalchain.h"
 #include "diagnose/vertices.h"
+#include "knowledge/expressions.h"
 
 #include <algorithm>
 #include <array>
@@ -16,6 +17,8 @@
 namespace gordian {
 
 namespace {
+
+constexpr double kMinEvidence = 1; // two hints
 
 /// Two causes that point to the same object on one node are one fault. An API object is on every node,
 /// also one that the first cause was only traced to.
@@ -57,15 +60,50 @@ bool isAboutOthers(const Finding &check, const Hypothesis &cause)
         && !text.contains(cause.verdict.fault.object.name);
 }
 
+/// Whether the signature or fact `id` makes the condition true by itself.
+bool suffices(const QString &id, const ExpressionPtr &condition)
+{
+    return condition->kind == Expression::Kind::Any
+        ? std::ranges::any_of(condition->children, [&](const auto &each) { return suffices(id, each); })
+        : condition->id == id;
+}
+
+/// For each signature or fact, the cause that it speaks for in particular: the only one that has it among its
+/// signs, or else the only one that needs nothing beside it.
+QHash<QString, QString> ownersOfSigns(const KnowledgeBase &knowledge)
+{
+    QHash<QString, QSet<QString>> users;
+    QHash<QString, QSet<QString>> soleUsers;
+    for (const CauseRule &rule : knowledge.causes()) {
+        for (const WeightedCondition &each : rule.supports) {
+            forEachLeaf(each.condition, [&](const Expression &leaf) {
+                users[leaf.id].insert(rule.id);
+                if (suffices(leaf.id, each.condition)) {
+                    soleUsers[leaf.id].insert(rule.id);
+                }
+            });
+        }
+    }
+    QHash<QString, QString> owners;
+    for (const auto &[sign, causes] : users.asKeyValueRange()) {
+        if (const QSet<QString> claiming = soleUsers.value(sign, causes); claiming.size() == 1) {
+            owners.insert(sign, *claiming.begin());
+        }
+    }
+    return owners;
+}
+
 class Grader {
 public:
     Grader(const FactStore &facts, const Impact &impact, Diagnosis &diagnosis)
         : m_facts(facts),
           m_impact(impact),
-          m_diagnosis(diagnosis)
+          m_diagnosis(diagnosis),
+          m_ownersOfSigns(ownersOfSigns(facts.knowledge()))
     {
     }
     QVector<Finding> run(const Hypotheses &hypotheses);
+    QVector<CauseVerdict> leadsAmong(const Hypotheses &hypotheses) const;
 
 private:
     bool isWorkload(const Candidate &candidate) const
@@ -77,6 +115,8 @@ private:
     QVector<const Symptom *> explainedBy(const Candidate &candidate) const;
     bool isCredibleFailure(const Candidate &candidate, const Symptom &symptom) const;
     Candidate link(const Hypothesis &hypothesis) const;
+    double evidenceIn(const Sign &sign, const QString &cause) const;
+    bool lacksEvidence(const Hypothesis &hypothesis) const;
     bool covers(const Candidate &better, const Candidate &other) const;
     bool coversKnownCause(const Candidate &better, const Candidate &other) const;
     void dismiss(const Candidate &candidate, DismissalReason why, const QString &by = {});
@@ -88,6 +128,7 @@ private:
     const FactStore &m_facts;
     const Impact &m_impact;
     Diagnosis &m_diagnosis;
+    QHash<QString, QString> m_ownersOfSigns;
     QVector<Candidate> m_selected;
 };
 
@@ -198,6 +239,67 @@ Candidate Grader::link(const Hypothesis &hypothesis) const
     result.isCircumstantial |=
         !result.isLinked && result.source == Hypothesis::Source::IndicatorsOfCause && m_facts.isPasted(node);
     return result;
+}
+
+/// How far a sign tells its cause from others. That something is down does not, and neither does a hint that
+/// other causes claim too. Healthy clusters also have warnings, so one of those is too little.
+double Grader::evidenceIn(const Sign &sign, const QString &cause) const
+{
+    const EvidenceSet &shown = sign.evidenceSet;
+    if (sign.weight >= kMinEvidence) {
+        const auto saysWhy = [&](const Finding *each) {
+            const Check *check = m_facts.knowledge().check(each->id);
+            return check && !check->state;
+        };
+        return shown.seen.isEmpty() && shown.facts.isEmpty() && std::ranges::none_of(shown.findings, saysWhy)
+            ? 0
+            : sign.weight;
+    }
+    const auto isOwn = [&](const LogEvidence &each) {
+        return m_ownersOfSigns.value(each.signature->id) == cause;
+    };
+    const auto isOwnError = [&](const LogEvidence &each) {
+        return isOwn(each) && each.signature->health == Health::Failed;
+    };
+    if (std::ranges::any_of(shown.seen, isOwnError)) {
+        return kMinEvidence;
+    }
+    const bool isOwnHint =
+        sign.weight >= kMinEvidence / 2 && !shown.seen.isEmpty() && std::ranges::all_of(shown.seen, isOwn);
+    return isOwnHint ? sign.weight : 0;
+}
+
+/// Even a possible cause must quote something that speaks for it in particular.
+bool Grader::lacksEvidence(const Hypothesis &hypothesis) const
+{
+    if (!hypothesis.isCircumstantial || hypothesis.source != Hypothesis::Source::IndicatorsOfCause) {
+        return false;
+    }
+    double evidence = 0;
+    for (const Sign &each : hypothesis.signs) {
+        evidence += evidenceIn(each, hypothesis.verdict.id);
+    }
+    return hypothesis.verdict.supports.isEmpty() || evidence < kMinEvidence;
+}
+
+QVector<CauseVerdict> Grader::leadsAmong(const Hypotheses &hypotheses) const
+{
+    QMultiMap<double, CauseVerdict> byWeight;
+    for (const Hypothesis &each : hypotheses.candidates) {
+        const CauseVerdict &cause = each.verdict;
+        const auto isOwnWarning = [&](const LogEvidence &line) {
+            return m_ownersOfSigns.value(line.signature->id) == cause.id
+                && line.signature->health != Health::Healthy;
+        };
+        double weight = 0;
+        for (const Sign &sign : each.signs) {
+            weight += std::ranges::any_of(sign.evidenceSet.seen, isOwnWarning) ? sign.weight : 0;
+        }
+        if (weight > 0 && lacksEvidence(each) && hypotheses.settledBy(cause.node, cause.id).isEmpty()) {
+            byWeight.insert(-weight, cause);
+        }
+    }
+    return byWeight.values();
 }
 
 bool Grader::coversKnownCause(const Candidate &better, const Candidate &other) const
@@ -416,6 +518,9 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
 {
     QVector<Candidate> candidates;
     for (const Hypothesis &hypothesis : hypotheses.candidates) {
+        if (lacksEvidence(hypothesis)) {
+            continue;
+        }
         const Candidate candidate = link(hypothesis);
         const QString settledBy = hypotheses.settledBy(candidate.verdict.node, candidate.verdict.id);
         if (!settledBy.isEmpty()) {
@@ -465,11 +570,12 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
 
 } // namespace
 
-QVector<Finding> gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypotheses &hypotheses,
-                                 Diagnosis &diagnosis)
+Graded gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypotheses &hypotheses,
+                       Diagnosis &diagnosis)
 {
     diagnosis.dismissed = hypotheses.dismissed;
-    return Grader(facts, impact, diagnosis).run(hypotheses);
+    Grader grader(facts, impact, diagnosis);
+    return {grader.run(hypotheses), grader.leadsAmong(hypotheses)};
 }
 
 } // namespace gordian

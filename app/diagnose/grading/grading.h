@@ -9,9 +9,14 @@
 
 namespace gordian {
 
-/// Fills `causes` and `dismissed`. Returns the error symptoms that deserve a finding of their own: those that
-/// are not just a consequence.
-QVector<Finding> gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypotheses &hypotheses,
-                                 Diagnosis &diagnosis);
+struct Graded {
+    QVector<Finding> findings; ///< the error symptoms that are not just a consequence
+    /// Causes with an abnormal line of their own, but too little to be named. The best supported first.
+    QVector<CauseVerdict> leads;
+};
+
+/// Fills `causes` and `dismissed`.
+Graded gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypotheses &hypotheses,
+                       Diagnosis &diagnosis);
 
 } // namespace gordian

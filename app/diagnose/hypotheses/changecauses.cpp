@@ -9,7 +9,6 @@
 #include "diagnose/fixes.h"
 #include "diagnose/grading/causalchain.h"
 #include "diagnose/hypotheses/changesuspects.h"
-#include "diagnose/revertfix.h"
 #include "state/references.h"
 
 #include <algorithm>
@@ -31,13 +30,9 @@ ClusterState stateOfCluster(RuleEvaluator &eval, const Impact &impact, const QVe
     ClusterState state = readClusterState(store.investigated(), facts, store.knowledge());
     for (NodeState &node : state.nodes) {
         const QString &id = node.snapshot.id;
-        const bool fails = std::ranges::any_of(impact.symptomsOn(id), [&](const Symptom *each) {
-            return each->isFailure() && !each->isClusterWide
-                && (each->isDown() || !impact.isSecondary(*each));
-        });
-        node.snapshot.health = fails ? Health::Failed
-            : store.isQueried(id)    ? Health::Healthy
-                                     : Health::Unknown;
+        node.snapshot.health = failsByItself(id, impact) ? Health::Failed
+            : store.isQueried(id)                        ? Health::Healthy
+                                                         : Health::Unknown;
         if (node.role == NodeRole::Unknown && !node.snapshot.groups.isEmpty()) {
             node.role = servesApi(eval, id) ? NodeRole::ControlPlane : NodeRole::Worker;
         }
@@ -177,11 +172,11 @@ QString settingsIn(Changed changes)
 /// The ID of the error pattern that has the words.
 QString formOf(const Suspect &suspect, const AssessedChange &change)
 {
+    if (!change.fixRun.isEmpty()) {
+        return u"change-by-fix"_s;
+    }
     if (change.after == kInvalid) {
         return u"change-broke-syntax"_s;
-    }
-    if (change.reference == ChangeReference::Timestamp) {
-        return u"change-of-time"_s;
     }
     if (!suspect.isSinceWorking()) {
         return (change.before.isEmpty()      ? u"change-extra"_s
@@ -215,7 +210,6 @@ public:
 private:
     bool isKnown(const CauseVerdict &cause) const { return m_eval.facts().knowledge().cause(cause.id); }
     CauseVerdict verdictOf(const Suspect &suspect, const Changed &changes) const;
-    QVector<Fix> fixesBesidesRevert(const CauseVerdict &verdict, const AssessedChange &change) const;
     void attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const;
     void attachBest(CauseVerdict &cause, const QVector<Suspect> &suspects) const;
     bool outweighs(const Suspect &suspect, const CauseVerdict &cause) const;
@@ -258,6 +252,8 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
                        {u"actual"_s, change.after},
                        {u"expected"_s, change.before},
                        {u"related"_s, change.referenceName},
+                       {u"fix"_s, change.fix},
+                       {u"run"_s, change.fixRun},
                        {u"count"_s, QString::number(changes.size())},
                        {u"node"_s, m_eval.textRenderer().nodeName(change.node)}};
         return text;
@@ -281,40 +277,20 @@ CauseVerdict ChangeCauses::verdictOf(const Suspect &suspect, const Changed &chan
             }
         }
     }
-    verdict.fixes = revertFixes(m_eval, verdict, *suspect.item, changes);
     return verdict;
 }
 
-/// If an error names the setting and no reference may supply its value, the operator can.
-QVector<Fix> ChangeCauses::fixesBesidesRevert(const CauseVerdict &verdict, const AssessedChange &change) const
-{
-    const bool isAtTopLevel = change.object.kind == ObjectKind::Flag || !change.object.name.contains(u'.');
-    return change.citation.lines.isEmpty() || change.after.isEmpty() || !isAtTopLevel
-            || change.obstacle == RevertObstacle::Irreversible
-        ? QVector<Fix>()
-        : fixesAskingForValue(m_eval, verdict, verdict.proof.value(0).lines.value(0));
-}
-
-/// The fix of a known cause has been tested for it, but knows nothing else that a replaced file has lost.
 void ChangeCauses::attach(CauseVerdict &cause, const Suspect &suspect, const Changed &changes) const
 {
     const CauseVerdict revert = verdictOf(suspect, changes);
-    const bool asks = !cause.fixes.isEmpty()
-        && std::ranges::any_of(cause.fixes.first().options,
-                               [](const FixOption &each) { return each.value.isEmpty(); });
-    const bool isUnsure = !isKnown(cause) || cause.confidence != Confidence::Confirmed;
-    const bool comesFirst = suspect.isSinceWorking() && (asks || isUnsure || suspect.isReplacement());
-    cause.fixes = comesFirst ? revert.fixes + cause.fixes : cause.fixes + revert.fixes;
-    if (cause.fixes.isEmpty() && !isKnown(cause)) {
-        cause.fixes = fixesBesidesRevert(revert, *changes.first());
-    }
     cause.changes = revert.changes;
     // A change since the baseline is shown with its cause in any case.
     if (!suspect.isSinceWorking() && std::ranges::none_of(changes, [&](const AssessedChange *each) {
             return pointsTo(cause, *each) && each->object.name.endsWith(cause.fault.object.name);
         })) {
         cause.fault.related = settingsIn(changes);
-        cause.supports += revert.proof;
+        cause.supports +=
+            suspect.first().reference == ChangeReference::Timestamp ? QVector<Evidence>() : revert.proof;
     }
 }
 
@@ -349,7 +325,6 @@ bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) 
 {
     const bool isCited = suspect.mention == Mention::Strong;
     return cause.confidence != Confidence::Confirmed && cause.changes.isEmpty() && suspect.isEdit()
-        && suspect.first().reference != ChangeReference::Timestamp
         && (isCited || (!isKnown(cause) && !suspect.direct.isEmpty()));
 }
 
@@ -357,10 +332,9 @@ bool ChangeCauses::outweighs(const Suspect &suspect, const CauseVerdict &cause) 
 bool ChangeCauses::isCredible(const Suspect &suspect) const
 {
     const ChangeReference reference = suspect.first().reference;
-    if (reference == ChangeReference::Timestamp) {
-        return suspect.isRecentEdit && std::ranges::none_of(m_causes, isStatedCause);
-    }
-    if (reference == ChangeReference::Defaults && !suspect.isRecentEdit) {
+    // That something was modified is no evidence: it is as likely to have been repaired.
+    if (reference == ChangeReference::Timestamp
+        || (reference == ChangeReference::Defaults && !suspect.isRecentEdit)) {
         return false;
     }
     // Nodes differ from each other, and from old copies, for many harmless reasons.
@@ -432,9 +406,6 @@ void ChangeCauses::state(const Suspect &suspect)
     result.broken = suspect.broken;
     result.verdict = verdictOf(suspect, likelyAmong(suspect));
     CauseVerdict &verdict = result.verdict;
-    if (verdict.fixes.isEmpty()) {
-        verdict.fixes = fixesBesidesRevert(verdict, suspect.first());
-    }
     const auto *withError =
         findIf(suspect.direct, [](const Symptom *each) { return each->error.has_value(); });
     result.symptom = withError ? *withError : suspect.direct.value(0, suspect.explained.first());
@@ -488,12 +459,13 @@ void ChangeCauses::run(const QVector<Suspect> &suspects)
 
 } // namespace
 
-void addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
-                     const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
+ClusterState addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                             const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
 {
+    ClusterState state = stateOfCluster(eval, impact, diagnosis.facts);
     ChangeAssessment &changes = diagnosis.stateChanges;
-    changes = differencesFromReferences(stateOfCluster(eval, impact, diagnosis.facts),
-                                        eval.facts().investigated().baseline, eval.facts().knowledge());
+    changes =
+        differencesFromReferences(state, eval.facts().investigated().baseline, eval.facts().knowledge());
     const QVector<Suspect> suspects = findSuspects(eval, catalog, impact, symptoms, diagnosis);
     ChangeCauses(eval, impact, diagnosis).run(suspects);
     QHash<QString, qsizetype> ranks;
@@ -502,11 +474,18 @@ void addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Imp
             ranks.insert(each->id, ranks.value(each->id, ranks.size()));
         }
     }
+    QSet<QString> failing;
+    for (const QString &node : eval.facts().nodes()) {
+        failing += failsByItself(node, impact) ? QSet{node} : QSet<QString>();
+    }
     std::ranges::stable_sort(changes.all, {}, [&](const AssessedChange &each) {
-        return std::pair(each.relevance, ranks.value(each.id, ranks.size()));
+        const bool isExplained = each.hasPassedCheck || !each.fixRun.isEmpty();
+        const bool isElsewhere = each.relevance != Relevance::Cause && !failing.contains(each.node);
+        return std::tuple(each.relevance, isExplained, isElsewhere, ranks.value(each.id, ranks.size()));
     });
     changes.omitted += int(std::max<qsizetype>(0, changes.all.size() - kMaxListed));
     changes.all = changes.all.mid(0, kMaxListed);
+    return state;
 }
 
 } // namespace gordian

@@ -8,12 +8,14 @@
 // resources/docs/development/architecture.md). The RuleEvaluator's thread.
 
 #include "diagnose/grading/impact.h"
+#include "state/nodestate.h"
 
 namespace gordian {
 
 /// Fills Diagnosis::stateChanges, and amends the graded causes, whose fixes are not joined yet. The diagnosis
 /// needs its facts and its workloads. A change is never a confirmed cause.
-void addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
-                     const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
+/// Returns the state that it compared.
+ClusterState addChangeCauses(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
+                             const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
 
 } // namespace gordian

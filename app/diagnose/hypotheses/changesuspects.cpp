@@ -11,6 +11,8 @@
 #include "diagnose/vertices.h"
 #include "state/diff.h"
 #include "state/messages.h"
+#include "state/ownedits.h"
+#include "state/references.h"
 
 #include <algorithm>
 
@@ -18,7 +20,6 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype kMaxEditedSettings = 12;
 constexpr qint64 kHourSeconds = 3600;
 constexpr qint64 kDaySeconds = 24 * kHourSeconds;
 constexpr qsizetype kMaxErrors = 30; // of one log
@@ -50,8 +51,9 @@ bool isKnownToDependOn(const Symptom &symptom, const QString &component, const K
 auto rankOf(const Suspect &suspect)
 {
     return std::tuple(suspect.isSinceWorking(), suspect.mention == Mention::Strong, !suspect.seemsHarmless,
-                      suspect.isRecentEdit, suspect.isReaderDown(), suspect.isOnlyWhereReaderFails,
-                      !suspect.direct.isEmpty(), suspect.mention, suspect.first().modified);
+                      !suspect.isOnWorkingNode, suspect.isRecentEdit, suspect.isReaderDown(),
+                      suspect.isOnlyWhereReaderFails, !suspect.direct.isEmpty(), suspect.mention,
+                      suspect.first().modified);
 }
 
 class SuspectFinder {
@@ -65,6 +67,9 @@ private:
     QDateTime timeOf(const Fact *fact) const;
     qint64 ageOf(const AssessedChange &change) const;
     void addTimes(AssessedChange &change, const StateItem &item) const;
+    void addOrigin(AssessedChange &change, const StateItem &item) const;
+    bool isLastWrittenByGordian(const AssessedChange &change) const;
+    bool isNamedByFailure(const AssessedChange &change, const Suspect &suspect) const;
     Suspect linked(const AssessedChange &change, const StateItem &item, const QString &reader) const;
     QStringList readersOf(const AssessedChange &change, const StateItem &item) const;
     std::optional<Suspect> assess(AssessedChange &change) const;
@@ -78,6 +83,7 @@ private:
     const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     Diagnosis &m_diagnosis;
+    QVector<OwnEdit> m_ownEdits;
     QVector<const Symptom *> m_failures;
     QHash<QString, QVector<Message>> m_errors; ///< by vertex
 };
@@ -87,7 +93,8 @@ SuspectFinder::SuspectFinder(RuleEvaluator &eval, const ErrorCatalog &catalog, c
     : m_eval(eval),
       m_catalog(catalog),
       m_impact(impact),
-      m_diagnosis(diagnosis)
+      m_diagnosis(diagnosis),
+      m_ownEdits(ownEditsOf(eval.facts().investigated()))
 {
     // What already failed at the baseline does not follow from a later change.
     const QStringList &earlier = facts().investigated().baseline.snapshot.failures;
@@ -119,11 +126,62 @@ void SuspectFinder::addTimes(AssessedChange &change, const StateItem &item) cons
         change.modified = each->subject == change.file() ? timeOf(each) : change.modified;
     }
     for (const Component &reader : facts().knowledge().components()) {
-        if (item.isReadAtStart && !reader.startedFact.isEmpty()
-            && describesChange(item.readBy.value(reader.id), change)) {
+        if (!describesChange(item.readBy.value(reader.id), change)) {
+            continue;
+        }
+        if (item.isReadAtStart && !reader.startedFact.isEmpty()) {
             change.tookEffect = timeOf(facts().facts(change.node, reader.startedFact).value(0));
+        } else if (!item.isReadAtStart && change.modified.isValid() && !reader.namedBy.isEmpty()) {
+            // The kubelet loads a manifest by itself, and the pod that it then starts shows that it has.
+            for (const Fact *each : facts().facts(change.node, QStringLiteral("container.started"))) {
+                if (timeOf(each) >= change.modified && m_catalog.matches(reader.namedBy, each->subject)) {
+                    change.tookEffect = std::max(change.tookEffect, timeOf(each));
+                }
+            }
         }
     }
+}
+
+/// Who made it, and whether a healthy check has tested it. Needs its times.
+void SuspectFinder::addOrigin(AssessedChange &change, const StateItem &item) const
+{
+    const Baseline &baseline = facts().investigated().baseline;
+    const QDateTime &checked = baseline.snapshot.time;
+    const bool isSinceBaseline = change.reference == ChangeReference::Baseline;
+    const bool wasLoaded = change.modified.isValid()
+        && (item.isReadAtStart ? change.tookEffect.isValid() && change.modified <= change.tookEffect
+                    && change.tookEffect < checked
+                               : !isSettling(change.modified, checked));
+    change.hasPassedCheck = isSinceBaseline
+        && (baseline.snapshot.passedChanges.contains(change.id) || (baseline.isLastHealthy && wasLoaded));
+    const OwnEdit *edit = findIf(m_ownEdits, [&](const OwnEdit &each) {
+        const bool isInBaseline =
+            isSinceBaseline && !change.modified.isValid() && !isSettling(each.ended, checked);
+        return !isInBaseline && change.reference != ChangeReference::NextBoot && isMadeBy(change, each);
+    });
+    if (edit) {
+        change.fixRun = edit->fixRun;
+        change.fix = edit->fix;
+        change.obstacle = RevertObstacle::OwnFix;
+    }
+}
+
+/// The time of its file is then that of a fix, and says nothing about the other settings in it.
+bool SuspectFinder::isLastWrittenByGordian(const AssessedChange &change) const
+{
+    AssessedChange file = change;
+    file.object = {ObjectKind::File, change.file(), {}};
+    return !change.node.isEmpty()
+        && std::ranges::any_of(m_ownEdits, [&](const OwnEdit &each) { return isMadeBy(file, each); });
+}
+
+/// In so many words, and by an error that is still being logged.
+bool SuspectFinder::isNamedByFailure(const AssessedChange &change, const Suspect &suspect) const
+{
+    return std::ranges::any_of(suspect.explained, [&](const Symptom *each) {
+        return each->error && mentionOf(change, each->error->line.record.message) == Mention::Strong
+            && (change.node.isEmpty() || !facts().isTenantText(each->error->line.source));
+    });
 }
 
 Suspect SuspectFinder::linked(const AssessedChange &change, const StateItem &item,
@@ -189,6 +247,7 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
 {
     const StateItem &item = *findBy(facts().knowledge().state(), change.item, &StateItem::id);
     addTimes(change, item);
+    addOrigin(change, item);
     Suspect best;
     best.item = &item;
     const auto closeness = [](const Suspect &each) {
@@ -205,7 +264,7 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         return std::nullopt;
     }
     // A file that was modified after the start may also have been modified before it.
-    const bool isRunning = change.tookEffect.isValid() && !best.isReaderDown();
+    const bool isRunning = change.tookEffect.isValid() && !best.isReaderDown() && !change.hasPassedCheck;
     const bool isSinceBaseline = change.reference == ChangeReference::Baseline;
     const bool isUnread =
         isRunning && isSinceBaseline && change.tookEffect < m_diagnosis.stateChanges.baselineTime;
@@ -221,8 +280,12 @@ std::optional<Suspect> SuspectFinder::assess(AssessedChange &change) const
         && !m_diagnosis.stateChanges.notCompared.contains(change.nodes.value(0))) {
         return std::nullopt;
     }
+    if ((change.hasPassedCheck || !change.fixRun.isEmpty()) && !isNamedByFailure(change, best)) {
+        return std::nullopt;
+    }
     change.relevance = best.explained.isEmpty() ? Relevance::Unrelated : Relevance::Related;
     best.changes = {&change};
+    best.isOnWorkingNode = !change.node.isEmpty() && !failsByItself(change.node, m_impact);
     return best;
 }
 
@@ -291,18 +354,13 @@ bool SuspectFinder::isRecentEdit(const Suspect &suspect) const
         return false;
     }
     const qint64 age = ageOf(change);
-    const bool isCited = suspect.mention == Mention::Strong;
-    if (change.reference != ChangeReference::Timestamp) {
-        const auto settings = std::ranges::count_if(suspect.changes, std::not_fn(isVolumeChange));
-        return isCited ? age < kDaySeconds : settings <= kFewDifferences && age < kHourSeconds;
+    if (change.reference == ChangeReference::Timestamp) {
+        return suspect.mention == Mention::Strong && age < kHourSeconds;
     }
-    // The age of a file alone supports nothing: it is as likely to be that of a fix.
-    constexpr qint64 kSameEditSeconds = 15;
-    const bool isLatest =
-        std::ranges::all_of(facts().facts(change.node, FactRole::FileChanged), [&](const Fact *other) {
-            return change.modified.secsTo(timeOf(other)) <= kSameEditSeconds;
-        });
-    return isCited && isLatest && age < kHourSeconds;
+    const auto settings = std::ranges::count_if(suspect.changes, std::not_fn(isVolumeChange));
+    return suspect.mention == Mention::Strong
+        ? age < kDaySeconds
+        : settings <= kFewDifferences && age < kHourSeconds && !isLastWrittenByGordian(change);
 }
 
 void SuspectFinder::addCitations(Suspect &suspect)
@@ -383,14 +441,21 @@ QVector<Suspect> SuspectFinder::run()
             suspect.changes.removeIf(isHarmless);
         }
         suspect.isRecentEdit = isRecentEdit(suspect);
-        suspect.isMinutesOld =
-            suspect.first().modified.isValid() && ageOf(suspect.first()) < kHourSeconds / 6;
+        suspect.isMinutesOld = suspect.first().modified.isValid() && ageOf(suspect.first()) < kHourSeconds / 6
+            && !isLastWrittenByGordian(suspect.first());
     }
     std::ranges::stable_sort(suspects, std::greater(), rankOf);
     return suspects;
 }
 
 } // namespace
+
+bool failsByItself(const QString &node, const Impact &impact)
+{
+    return std::ranges::any_of(impact.symptomsOn(node), [&](const Symptom *each) {
+        return each->isFailure() && !each->isClusterWide && (each->isDown() || !impact.isSecondary(*each));
+    });
+}
 
 bool Suspect::isReaderDown() const
 {

@@ -15,12 +15,6 @@ namespace gordian {
 /// So many differences can still be named in one cause.
 inline constexpr qsizetype kFewDifferences = 4;
 
-/// A new flag often comes with a volume and a mount for its file, which are no settings of their own.
-inline bool isVolumeChange(const AssessedChange *change)
-{
-    return change->object.name.contains(u".volume");
-}
-
 /// The changes of one file or API object, or one other change.
 struct Suspect {
     QVector<AssessedChange *> changes; ///< the one that an error names most clearly first
@@ -33,6 +27,7 @@ struct Suspect {
     QVector<const Symptom *> direct; ///< those of the reader itself
     bool seemsHarmless = false; ///< its changes are minor, or a node on which nothing fails has them too
     bool isOnlyWhereReaderFails = false; ///< of one of its changes; a test of a path does not count
+    bool isOnWorkingNode = false; ///< nothing fails there by itself
     /// No earlier state is known to have worked, but the file was just modified and few settings stand out.
     bool isRecentEdit = false;
     bool isMinutesOld = false; ///< its file, whatever the reference
@@ -45,8 +40,11 @@ struct Suspect {
     bool isReplacement() const;
 };
 
-/// Sets the reader, the times and the citation of each change, and whether it is Related or Pending. Returns
-/// those that may be a cause, the most likely first.
+/// Something fails on the node, and not because of a failure elsewhere.
+bool failsByItself(const QString &node, const Impact &impact);
+
+/// Sets the reader, the times, the origin and the citation of each change, and whether it is Related or
+/// Pending. Returns those that may be a cause, the most likely first.
 QVector<Suspect> findSuspects(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact,
                               const QVector<Symptom> &symptoms, Diagnosis &diagnosis);
 

@@ -10,6 +10,12 @@
 
 namespace gordian {
 
+/// A condition in `supports` that holds now.
+struct Sign {
+    double weight = 0;
+    EvidenceSet evidenceSet;
+};
+
 struct Hypothesis {
     /// From the most specific to the least.
     enum class Source { ProofOfCause, Dependency, IndicatorsOfCause, Symptom };
@@ -21,6 +27,7 @@ struct Hypothesis {
     const CauseRule *rule = nullptr;
     Basis basis = Basis::Logged; ///< of the fault itself, not of its symptoms or its context
     bool isCircumstantial = false; ///< only weak signs support it
+    QVector<Sign> signs;
     bool isStale = false; ///< the log lines in its proof have stopped; only facts remain
     bool hasOwnError = false; ///< its evidence includes a current error, which is a symptom by itself
     bool isApiObject = false; ///< `verdict.node` only reported the fault, or runs a pod that it affects
@@ -43,6 +50,7 @@ inline Basis observedOrLogged(bool isObserved)
 struct Hypotheses {
     QVector<Hypothesis> candidates;
     QVector<DismissedCause> dismissed;
+    QVector<CauseVerdict> leads; ///< once graded: see Graded
     PendingOutputs undecided; ///< missing outputs that could confirm or exclude a cause
     QMultiHash<QString, const CauseRule *> settling; ///< by node, the proven causes that have `settles`
 

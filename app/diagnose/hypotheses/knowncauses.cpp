@@ -4,6 +4,7 @@
 
 #include "core/text/glob.h"
 #include "diagnose/fixes.h"
+#include "diagnose/hypotheses/onetenant.h"
 #include "diagnose/vertices.h"
 
 #include <algorithm>
@@ -18,6 +19,7 @@ struct Indicators {
     double weight = 0;
     double pastWeight = 0; ///< of log lines that have stopped
     EvidenceSet evidenceSet;
+    QVector<Sign> current;
 };
 
 /// The part of a proof that shows the fault, without the context that a healthy node has too.
@@ -53,7 +55,8 @@ private:
     bool hasProof() const { return m_proof.truth == Truth::True; }
     EvalResult evaluate(const ExpressionPtr &condition) const
     {
-        return m_eval.evaluator(m_rule.component).evaluate(condition, m_node);
+        return (m_ofOneTenant ? *m_ofOneTenant : m_eval.evaluator(m_rule.component))
+            .evaluate(condition, m_node);
     }
     LocalizedText fill(const LocalizedText &text) const
     {
@@ -75,6 +78,7 @@ private:
     RuleEvaluator &m_eval;
     const CauseRule &m_rule;
     QString m_node;
+    std::unique_ptr<Evaluator> m_ofOneTenant = evaluatorOfOneTenant(m_eval, m_rule, m_node);
     EvalResult m_excluded;
     EvalResult m_proof;
     FaultEvidence m_fault;
@@ -114,7 +118,12 @@ Indicators CauseEvaluation::weigh(const QVector<WeightedCondition> &conditions) 
     Indicators signs;
     for (const WeightedCondition &each : conditions) {
         if (const EvalResult answer = evaluate(each.condition); answer.truth == Truth::True) {
-            (m_eval.log().hasStopped(answer.evidenceSet) ? signs.pastWeight : signs.weight) += each.weight;
+            if (m_eval.log().hasStopped(answer.evidenceSet)) {
+                signs.pastWeight += each.weight;
+            } else {
+                signs.weight += each.weight;
+                signs.current.append({each.weight, answer.evidenceSet});
+            }
             signs.evidenceSet.add(answer.evidenceSet);
         }
     }
@@ -180,7 +189,7 @@ QStringList CauseEvaluation::errorsIn(const Impact::Reach &reach) const
             && std::ranges::any_of(m_eval.log(m_rule.component).lines(m_node, signature.id), isCurrent)
             && (signature.component == m_rule.component
                 || reach.contains(vertexId(m_node, signature.component))
-                || std::ranges::count(m_evidenceSet.seen, &signature, &LogEvidence::signature) > 0)) {
+                || std::ranges::contains(m_evidenceSet.seen, &signature, &LogEvidence::signature))) {
             errors.append(vertexId(m_node, signature.id));
         }
     }
@@ -287,6 +296,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
         observedOrLogged(hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
                          && !m_fault.isUnobserved && !hasConflictingProof());
     result.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
+    result.signs = m_for.current;
     EvidenceSet logged;
     logged.seen = m_proof.evidenceSet.seen;
     result.isStale = hasProof() && log.hasStopped(logged);
@@ -381,7 +391,7 @@ void markConsequences(QVector<Hypothesis> &all)
             return whole.isObserved() && whole.verdict.id != part.verdict.id
                 && whole.verdict.proof.size() > proof.size()
                 && std::ranges::all_of(proof, [&](const Evidence &each) {
-                       return std::ranges::count(whole.verdict.proof, each.source, &Evidence::source) > 0;
+                       return std::ranges::contains(whole.verdict.proof, each.source, &Evidence::source);
                    });
         };
         if (part.isObserved() && !proof.isEmpty() && std::ranges::any_of(all, includesIt)) {
@@ -395,7 +405,7 @@ void markConsequences(QVector<Hypothesis> &all)
 QString Hypotheses::settledBy(const QString &node, const QString &cause) const
 {
     const QList<const CauseRule *> proven = settling.values(node);
-    if (std::ranges::count(proven, cause, &CauseRule::id) > 0) {
+    if (std::ranges::contains(proven, cause, &CauseRule::id)) {
         return {};
     }
     const auto found = std::ranges::find_if(

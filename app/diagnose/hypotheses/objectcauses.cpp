@@ -74,6 +74,23 @@ QStringList stalledNodes(const FactStore &facts)
     return names;
 }
 
+WorkloadCoverage coverageOf(const kube::Store &store, const kube::Analysis &analysis)
+{
+    WorkloadCoverage covered;
+    covered.pods = analysis.pods;
+    covered.startingPods = analysis.startingPods;
+    covered.unread = store.unfinishedLists();
+    covered.isEmpty = store.isEmpty();
+    for (const auto &[resource, error] : store.listErrors().asKeyValueRange()) {
+        covered.listFailures.append({resource, error.message, error.isUnexpectedReply});
+    }
+    covered.arePodsRead = store.arePodsRead();
+    covered.uncheckedKinds = store.uncheckedKinds();
+    covered.idleServices = analysis.idleServices;
+    covered.ownResolvers = analysis.ownResolvers;
+    return covered;
+}
+
 bool leadsToNode(const FixStep &step)
 {
     return step.command.startsWith(u"gordianctl diagnose ");
@@ -115,9 +132,9 @@ ObjectCauses::ObjectCauses(RuleEvaluator &eval, const ErrorCatalog &catalog)
     const QString focus = eval.facts().record(m_source)->api.value_or(ApiSource()).focus;
     const kube::Analysis analysis =
         kube::analyze(*m_store, kube::Ref::fromText(focus), stalledNodes(eval.facts()));
-    m_coverage = {
-        m_source, focus, analysis.pods, analysis.startingPods, m_store->unfinishedLists(), m_store->isEmpty(),
-        {},       0};
+    m_coverage = coverageOf(*m_store, analysis);
+    m_coverage.source = m_source;
+    m_coverage.focus = focus;
     QHash<QString, qsizetype> places;
     for (const kube::Failure &failure : analysis.failures) {
         if (const auto group = groupOf(failure)) {
@@ -230,8 +247,11 @@ LocalizedText ObjectCauses::impactOf(const Group &group) const
     const kube::Ref &first = group.failures.first().subject;
     const kube::Object *subject = pod ? pod : m_store->find(first);
     TailLine line;
+    const bool isClient = group.failures.first().problem.type == kube::ProblemType::AliasHidesService;
     line.record.message = subject && subject->isTerminating ? u"Terminating"_s
+        : pod && pod->isReady && pod->restarts > 0          ? u"Restarting"_s
         : pod                                               ? pod->ref.kind
+        : isClient                                          ? u"Client"_s
                                                             : first.kind;
     auto match = m_catalog.classifyProblem(u"impact"_s, line);
     if (!match) {

@@ -74,6 +74,13 @@ void SymptomFinder::addCheck(const Finding &finding)
         if (!symptom.error) {
             symptom.error = instance.repeatedError(ErrorPattern::Kind::Malfunction, Liveness::Down);
         }
+        // A message that states its cause in pasted text does so in the component's own log too.
+        if (symptom.error && !symptom.error->namesCause()) {
+            const auto known = m_catalog.classifyLine(symptom.error->line, ErrorPattern::Kind::Failure);
+            if (known && known->namesCause() && known->errorPattern->component == component.id) {
+                symptom.error = known;
+            }
+        }
         if (symptom.error) {
             symptom.quotedError = findingOf(finding.node, component, *symptom.error);
         }
@@ -156,7 +163,7 @@ void SymptomFinder::addErrorsInText(const QString &node)
     const auto reportsIt = [&](const Symptom &each) {
         return each.finding.node == node && each.isFailure()
             && (!best->isClassified()
-                || std::ranges::count(each.finding.evidence, best->line.source, &Evidence::source) > 0);
+                || std::ranges::contains(each.finding.evidence, best->line.source, &Evidence::source));
     };
     // A message that states its cause says more than the event or log record that carries it.
     const bool namesCause = best && best->namesCause();

@@ -244,7 +244,7 @@ bool Instance::shows(const QString &file) const
 {
     return std::ranges::any_of(facts().parsedArtifacts(m_node), [&](const ParsedArtifact *each) {
         return owns(*each)
-            && (std::ranges::count(each->artifact.sections, file, &Section::name) > 0
+            && (std::ranges::contains(each->artifact.sections, file, &Section::name)
                 || each->artifact.output.contains("# " + file.toUtf8() + '\n'));
     });
 }

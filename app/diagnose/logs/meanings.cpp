@@ -16,7 +16,7 @@ void addMeanings(RuleEvaluator &eval, const QString &node, const Signature &sign
     // A healthy line needs no annotation; a harmless one that looks bad does.
     const auto &components = eval.facts().knowledge().components();
     if ((signature.health == Health::Healthy && !signature.noise)
-        || std::ranges::count(components, signature.id, &Component::startedSeen) > 0) {
+        || std::ranges::contains(components, signature.id, &Component::startedSeen)) {
         return;
     }
     const QVector<LogLine> &lines = eval.log(signature.component).lines(node, signature.id);

@@ -4,8 +4,11 @@
 #include "fix/edit/apiedit.h"
 
 #include "core/json.h"
+#include "core/lists.h"
 #include "core/text/shellquote.h"
+#include "fix/edit/namededit.h"
 #include "fix/edit/textedit.h"
+#include "fix/edit/textposition.h"
 
 #include <QRegularExpression>
 
@@ -32,16 +35,41 @@ QString kubectlCall(const Action &action, const QString &verb)
     return u"%1%2 %3 %4"_s.arg(action.command.trimmed(), inNamespace, verb, names.join(u'/'));
 }
 
+/// "[NAME]" or "[INDEX]" in the path of a named edit.
+bool isSelector(const QString &key)
+{
+    return key.startsWith(u'[');
+}
+
+QString selected(const QString &selector)
+{
+    return selector.sliced(1).chopped(1);
+}
+
+/// An item is added or removed by replacing its list, since it has no stable path.
 QStringList fieldOfAction(const Action &action)
 {
-    return action.field.isEmpty() ? action.changes.value(0).path : action.field;
+    const QStringList path = action.changes.value(0).path;
+    return !action.field.isEmpty()                   ? action.field
+        : !path.isEmpty() && isSelector(path.last()) ? path.first(path.size() - 1)
+                                                     : path;
+}
+
+/// The position of the item that `selector` names among `names`, or -1.
+qsizetype positionOf(const QString &selector, const QStringList &names)
+{
+    bool isNumber = false;
+    const qsizetype index = selected(selector).toLongLong(&isNumber);
+    return isNumber && !names.contains(selected(selector)) ? (index >= 0 && index < names.size() ? index : -1)
+                                                           : names.indexOf(selected(selector));
 }
 
 QString jsonPathOf(const QStringList &field)
 {
     QString path;
     for (QString key : field) {
-        path += key.front().isDigit() ? u"[%1]"_s.arg(key) : QString(u'.' + key.replace(u'.', u"\\."_s));
+        static const QRegularExpression index(u"^\\d+$"_s);
+        path += key.contains(index) ? u"[%1]"_s.arg(key) : QString(u'.' + key.replace(u'.', u"\\."_s));
     }
     return u'{' + path + u'}';
 }
@@ -65,10 +93,50 @@ bool matchesItem(const Json &wanted, const Json &item)
                               : wanted == item;
 }
 
+/// A port may be a name or a number, while labels, arguments and quantities are always strings.
+Json typedField(const QString &text, const Json &before, const QStringList &path)
+{
+    static const QRegularExpression either(u"(?:[pP]ort|Unavailable|Available|Surge)$"_s);
+    static const QRegularExpression strings(
+        u"\\b(?:labels|annotations|data|[a-z]*[sS]elector|matchLabels|requests|limits|hard) \\S+$| value$"_s);
+    const bool isText =
+        !path.last().contains(either) && (before.is_string() || path.join(u' ').contains(strings));
+    const Json parsed = parseJson(text.toUtf8()).value_or(Json(text));
+    if (before.is_array() && !parsed.is_array()) {
+        return text.split(u", "_s);
+    }
+    const bool isWhole = parsed.is_structured() && !before.is_string() && path.first() != u"data"
+        && !path.contains(u"annotations");
+    return isText && !isWhole ? Json(text) : parsed;
+}
+
+Result<Json> changedByName(const Json &before, const TextChange &change)
+{
+    const bool isRemoval = change.kind == TextChange::Kind::RemoveSetting;
+    const QString text = QString::fromUtf8(change.to);
+    if (!isSelector(change.path.last())) {
+        return isRemoval ? Json() : typedField(text, before, change.path);
+    }
+    Json::array_t items = jsonItems(before);
+    const qsizetype at = positionOf(change.path.last(), mapped(items, [](const Json &item) {
+                                        return QString(textAt(item, "name") + textAt(item, "key"));
+                                    }));
+    if (isRemoval && at >= 0) {
+        items.erase(items.begin() + at);
+    } else if (!isRemoval) {
+        const Json item = typedField(text, at < 0 ? Json() : items.at(std::size_t(at)), change.path);
+        (at < 0 ? items.emplace_back() : items.at(std::size_t(at))) = item;
+    }
+    return items.empty() ? Json() : Json(items);
+}
+
 /// Null is an absent field. The API server does not store an empty list.
 Result<Json> changedValue(const Json &before, const TextChange &change)
 {
     using enum TextChange::Kind;
+    if (isNamedEdit(change)) {
+        return changedByName(before, change);
+    }
     const Result<Json> value = change.kind == Remove ? Json() : parseJson(change.to);
     if (!value || change.kind == Set || change.kind == Remove) {
         return value;
@@ -85,9 +153,9 @@ Result<Json> changedValue(const Json &before, const TextChange &change)
 
 Result<Json> changedText(const QByteArray &before, const Action &action)
 {
-    const auto after = edited(before, action.format, action.changes);
+    const auto after = edited(before, formatFor(action, action.field.last(), before), action.changes);
     if (!after && after.error().code != ErrorCode::NothingToDo) {
-        return failure(ErrorCode::CannotEdit, after.error().detail);
+        return failure(ErrorCode::CannotEdit, after.error().detail, after.error().context);
     }
     return Json(after.value_or(before).toStdString());
 }
@@ -159,12 +227,44 @@ PlannedAction asCommand(const Action &action, const QString &uid, const Json &be
 
 } // namespace
 
+QString apiItemsQueryOf(const Action &action)
+{
+    const QStringList field = fieldOfAction(action);
+    const int first = indexWhere(field, isSelector);
+    if (first < 0) {
+        return {};
+    }
+    const QString list = jsonPathOf(field.first(first)).sliced(1).chopped(1);
+    return kubectlCall(action, u"get"_s) + u" -o "_s
+        + shellQuoted(u"jsonpath={range %1[*]}{.name}{.key},{end}"_s.arg(list));
+}
+
+Result<Action> withItemResolved(Action action, const QByteArray &output)
+{
+    QStringList &path = action.changes.first().path;
+    const int first = indexWhere(path, isSelector);
+    QStringList names = QString::fromUtf8(output).trimmed().split(u',');
+    names.removeLast();
+    const qsizetype position = positionOf(path.at(first), names);
+    if (position < 0) {
+        return cannotChange("there is no item %1", "элемента %1 нет",
+                            path.first(first).join(u'.') + path.at(first));
+    }
+    path[first] = QString::number(position);
+    return action;
+}
+
+QString apiOutputFormatOf(const Action &action)
+{
+    return (action.field.isEmpty() ? u"jsonpath-as-json="_s : u"jsonpath="_s)
+        + jsonPathOf(fieldOfAction(action));
+}
+
 QString apiQueryOf(const Action &action)
 {
     const QString get = kubectlCall(action, u"get"_s) + u" -o "_s;
-    const QString format = action.field.isEmpty() ? u"jsonpath-as-json="_s : u"jsonpath="_s;
     return get + shellQuoted(uR"(jsonpath={.metadata.uid} %1{"\n"})"_s.arg(QLatin1String(kManagerQuery)))
-        + u" && "_s + get + shellQuoted(format + jsonPathOf(fieldOfAction(action))) + u" && echo "_s
+        + u" && "_s + get + shellQuoted(apiOutputFormatOf(action)) + u" && echo "_s
         + shellQuoted(QString::fromLatin1(kEndOfField));
 }
 
@@ -180,14 +280,16 @@ Result<PlannedAction> plannedApiEdit(const Action &action, const QByteArray &out
         return failure(ErrorCode::Malformed, fieldOfAction(action).join(u'.'));
     }
     const bool isText = !action.field.isEmpty();
-    const Result<Json> before = isText
-        ? Json(field.toStdString())
-        : parseJson(field).map([](const Json &all) { return jsonItems(all).empty() ? Json() : all.front(); });
+    // An absent key prints as an empty one, and must not be tested for as such.
+    const Result<Json> before = isText ? (field.isEmpty() ? Json() : Json(field.toStdString()))
+                                       : parseJson(field).transform([](const Json &all) {
+                                             return jsonItems(all).empty() ? Json() : all.front();
+                                         });
     return before
         .and_then([&](const Json &value) {
             return isText ? changedText(field, action) : changedValue(value, action.changes.value(0));
         })
-        .map([&](const Json &after) {
+        .transform([&](const Json &after) {
             PlannedAction planned = asCommand(action, object.captured(1), *before, after);
             if (object.hasCaptured(2)) {
                 planned.action.risk = withManagerWarning(action.risk, object.captured(2));

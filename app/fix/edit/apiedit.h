@@ -10,6 +10,15 @@
 
 namespace gordian {
 
+/// A read-only command that prints the names in the first list of which `action` selects an item; empty if it
+/// selects none. A patch knows items only by their positions.
+QString apiItemsQueryOf(const Action &action);
+/// `action`, with the position of that item in `output`. Errors: CannotEdit.
+Result<Action> withItemResolved(Action action, const QByteArray &output);
+
+/// The argument of kubectl's -o that prints the field which `action`, of the kind ApiEdit, changes.
+QString apiOutputFormatOf(const Action &action);
+
 /// A read-only command that prints what plannedApiEdit() needs. `action` is of the kind ApiEdit.
 QString apiQueryOf(const Action &action);
 

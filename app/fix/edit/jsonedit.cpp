@@ -53,7 +53,8 @@ public:
             bool isTargetItem = isList && QString::number(i) == key;
             if (!isList) {
                 const Span name = valueFrom(at);
-                isTargetItem = parseJson(m_text.mid(name.from, name.to - name.from)).map(jsonText) == key;
+                isTargetItem =
+                    parseJson(m_text.mid(name.from, name.to - name.from)).transform(jsonText) == key;
                 at = skipped(name.to) + 1; // the colon
             }
             const Span value = valueFrom(at);
@@ -111,12 +112,12 @@ Result<QByteArray> withValue(const QByteArray &text, const TextChange &change, c
             return withKey(text, place, change.path.last(), value);
         }
         if (!child) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the parent key is missing")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the parent key is missing")));
         }
         place = *child;
         const bool isInner = QByteArrayView("{[").contains(text.at(place.from));
         if (!isInner && i + 1 < change.path.size()) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a scalar")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a scalar")));
         }
     }
     if (change.onlyIfMissing) {
@@ -124,6 +125,56 @@ Result<QByteArray> withValue(const QByteArray &text, const TextChange &change, c
     }
     QByteArray result = text;
     return result.replace(place.from, place.to - place.from, value);
+}
+
+/// With one of the commas beside it.
+QByteArray withoutChild(const QByteArray &text, Span parent, Span value)
+{
+    const JsonText json(text);
+    Span previous{parent.from, parent.from + 1};
+    for (qsizetype at = json.skipped(previous.to); at < value.from;) {
+        const Span token = json.valueFrom(at);
+        at = json.skipped(token.to);
+        previous = text.at(at) == ',' ? token : previous;
+        at = json.skipped(at + 1);
+    }
+    if (previous.from != parent.from) {
+        return QByteArray(text).remove(previous.to, value.to - previous.to);
+    }
+    const qsizetype from = json.skipped(previous.to);
+    const qsizetype next = json.skipped(value.to);
+    return QByteArray(text).remove(from, (text.at(next) == ',' ? json.skipped(next + 1) : next) - from);
+}
+
+/// Remove or AddItem; also in `tree`.
+Result<QByteArray> withMembersChanged(const QByteArray &text, const TextChange &change, Json &tree)
+{
+    const JsonText json(text);
+    Span parent;
+    Span place = json.valueFrom(0);
+    Json *container = &tree;
+    Json *node = &tree;
+    for (const QString &key : change.path) {
+        const auto child = node->is_structured() ? json.childOf(place, key) : std::nullopt;
+        if (!child) {
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the parent key is missing")));
+        }
+        parent = std::exchange(place, *child);
+        container =
+            std::exchange(node, node->is_array() ? &(*node)[key.toULong()] : &(*node)[key.toStdString()]);
+    }
+    if (change.kind == TextChange::Kind::Remove) {
+        const QString &key = change.path.last();
+        container->is_array() ? container->erase(key.toULong()) : void(container->erase(key.toStdString()));
+        return withoutChild(text, parent, place);
+    }
+    if (!node->is_array()) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the value is not a list")));
+    }
+    const qsizetype end = place.from + text.mid(place.from, place.to - 1 - place.from).trimmed().size();
+    const QByteArray comma = node->empty() ? "" : ", ";
+    node->push_back(parseJson(change.to).value_or(Json()));
+    return QByteArray(text).insert(end, comma + change.to);
 }
 
 /// Builds the expected tree; false if the path is invalid.
@@ -152,17 +203,20 @@ Result<QByteArray> editedJson(const QByteArray &before, const TextChange &change
     if (!tree || !tree->is_structured()) {
         return failure(ErrorCode::Malformed, QStringLiteral("not valid JSON"));
     }
-    if (change.kind != TextChange::Kind::Set || change.path.isEmpty() || !value) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("unsupported JSON edit")));
+    using enum TextChange::Kind;
+    if (change.path.isEmpty()
+        || (change.kind != Remove && (!value || (change.kind != Set && change.kind != AddItem)))) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("unsupported JSON edit")));
     }
-    auto text = withValue(before, change, compactJson(*value));
+    auto text = change.kind == Set ? withValue(before, change, compactJson(*value))
+                                   : withMembersChanged(before, change, *tree);
     if (!text) {
         return text;
     }
-    const bool isTargeted = setIn(*tree, change.path, *value);
+    const bool isTargeted = change.kind != Set || setIn(*tree, change.path, *value);
     const auto after = parseJson(*text);
     if (!isTargeted || !after || *after != *tree) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
     }
     return *text == before ? Result<QByteArray>(failure(ErrorCode::NothingToDo)) : text;
 }

@@ -26,7 +26,7 @@ std::vector<std::string> separateLines(const QByteArray &text)
     return lines;
 }
 
-tl::unexpected<Error> secretConflict()
+std::unexpected<Error> secretConflict()
 {
     return failure(ErrorCode::CannotEdit, QStringLiteral("the edit affects a secret"));
 }
@@ -37,7 +37,7 @@ struct RemovedLine {
 };
 
 /// Consecutive lines and their replacements.
-struct Change {
+struct LineChange {
     QVector<RemovedLine> removed;
     QByteArrayList added;
 
@@ -78,7 +78,7 @@ Result<QByteArray> linePatch(const QByteArray &before, const QByteArray &after)
     dtl::Diff<std::string> diff(separateLines(before), separateLines(after));
     diff.compose();
     QByteArray patch;
-    Change change;
+    LineChange change;
     qsizetype line = 0; // of `before`
     qsizetype first = 1; // first kept line not yet in the patch
     const auto end = [&] {

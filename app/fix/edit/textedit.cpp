@@ -3,6 +3,7 @@
 
 #include "fix/edit/textedit.h"
 
+#include "fix/edit/namededit.h"
 #include "state/revertedtext.h"
 
 namespace gordian {
@@ -13,6 +14,9 @@ Result<QByteArray> editedBy(const QByteArray &before, TextFormat format, const T
 {
     if (change.kind == TextChange::Kind::Revert) {
         return withSettingsReverted(before, change.to, format, change.path);
+    }
+    if (isNamedEdit(change)) {
+        return editedByName(before, format, change);
     }
     switch (format) {
     case TextFormat::Toml:

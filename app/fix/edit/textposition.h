@@ -15,6 +15,13 @@ inline Error cannotEdit(const QString &why)
     return {ErrorCode::CannotEdit, why, {}};
 }
 
+/// For a mistake in what a person has asked for. Context "ru" has the same in Russian.
+inline std::unexpected<Error> cannotChange(const char *english, const char *russian, const QString &subject)
+{
+    return failure(ErrorCode::CannotEdit, QString::fromUtf8(english).arg(subject),
+                   {{QStringLiteral("ru"), QString::fromUtf8(russian).arg(subject)}});
+}
+
 /// Offset of a 1-based line and column; columns count UTF-8 characters.
 qsizetype offsetOf(const QByteArray &text, int line, int column);
 /// Start of the line containing `offset`.

@@ -100,6 +100,12 @@ toml::node *nodeAt(toml::node &root, const QStringList &path)
 /// Builds the expected tree. False if the path passes through a value that is not a table.
 bool setIn(toml::table &root, const QStringList &path, const Json &value)
 {
+    toml::node *parent = nodeAt(root, path.mid(0, path.size() - 1));
+    if (toml::array *array = parent && nodeAt(root, path) ? parent->as_array() : nullptr) {
+        nodeFrom(value)->visit(
+            [&](const auto &item) { array->replace(array->cbegin() + path.last().toInt(), item); });
+        return true;
+    }
     toml::table *table = &root;
     for (qsizetype i = 0; i + 1 < path.size(); ++i) {
         const std::string key = path.at(i).toStdString();
@@ -155,7 +161,7 @@ Result<QByteArray> withValue(Document &document, const TextChange &change, const
         return failure(ErrorCode::NothingToDo);
     }
     if (present->is_table()) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("the value is a table")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the value is a table")));
     }
     QByteArray text = document.text();
     const qsizetype from = document.begin(*present);
@@ -171,7 +177,7 @@ Result<QByteArray> withoutKey(Document &document, const TextChange &change)
         return failure(ErrorCode::NothingToDo);
     }
     if (table->is_inline() || found->second.is_table()) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("the key is in an inline table")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the key is in an inline table")));
     }
     QByteArray text = document.text();
     const qsizetype from = lineStart(text, document.at(found->first.source().begin));
@@ -206,7 +212,7 @@ Result<QByteArray> changed(Document &document, const TextChange &change)
     case Kind::Set: {
         auto text = withValue(document, change, value);
         if (text && !setIn(document.root(), change.path, value)) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the value is not a table")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the value is not a table")));
         }
         return text;
     }
@@ -221,11 +227,11 @@ Result<QByteArray> changed(Document &document, const TextChange &change)
     }
     case Kind::RemoveItem:
         if (!value.is_string()) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("only strings can be removed")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("only strings can be removed")));
         }
         return withoutItem(document, change, value);
     default:
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("unsupported TOML edit")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("unsupported TOML edit")));
     }
 }
 
@@ -235,7 +241,7 @@ Result<QByteArray> editedToml(const QByteArray &before, const TextChange &change
 {
     Document document(before);
     if (auto parsed = document.parse(); !parsed) {
-        return tl::unexpected<Error>(parsed.error());
+        return std::unexpected<Error>(parsed.error());
     }
     auto text = changed(document, change);
     if (!text) {
@@ -246,7 +252,7 @@ Result<QByteArray> editedToml(const QByteArray &before, const TextChange &change
     }
     Document after(*text);
     if (!after.parse() || after.root() != document.root()) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
     }
     return text;
 }

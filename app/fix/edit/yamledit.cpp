@@ -49,6 +49,34 @@ QByteArray blockItem(const Json &value, const QByteArray &indent)
     return indent + "- " + (isMap ? blockMap(value, indent + "  ") : yamlText(value) + '\n');
 }
 
+/// A list gets a line for each item, as in the files that Kubernetes writes.
+QByteArray newEntry(const QString &key, const Json &value, const QByteArray &indent)
+{
+    const QByteArray name = scalarText(key.toUtf8()) + ':';
+    if (!value.is_array() || value.empty()) {
+        return blockEntry(key.toStdString(), value, indent);
+    }
+    QByteArray text = name + '\n';
+    for (const Json &item : value) {
+        text += blockItem(item, indent);
+    }
+    return text;
+}
+
+/// Replaces the "{}" that ends the line of the map's key.
+Result<QByteArray> withFirstKey(const YamlText &yaml, const YAML::Node &map, const QString &key,
+                                const Json &value)
+{
+    QByteArray text = yaml.text();
+    const auto span = yaml.spanOf(map);
+    if (!span || !text.first(span->from).endsWith(": ")) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a flow-style map")));
+    }
+    const QByteArray indent = indentAt(text, span->from) + "  ";
+    return text.replace(span->from - 1, span->to - span->from + 1,
+                        '\n' + indent + newEntry(key, value, indent).chopped(1));
+}
+
 Result<QByteArray> withKey(const YamlText &yaml, const TextChange &change, const Json &value)
 {
     // The deepest existing map on the path gets the rest as one value.
@@ -61,16 +89,52 @@ Result<QByteArray> withKey(const YamlText &yaml, const TextChange &change, const
     for (qsizetype i = change.path.size() - 1; i > depth; --i) {
         inner = Json{{change.path.at(i).toStdString(), inner}};
     }
-    const QByteArray entry = scalarText(change.path.at(depth).toUtf8()) + ": " + yamlText(inner) + '\n';
+    const QString &key = change.path.at(depth);
     if (parent.IsNull() && depth == 0) {
-        return yaml.text() + entry;
+        return yaml.text() + newEntry(key, inner, {});
     }
-    if (!parent.IsMap() || parent.size() == 0 || parent.Style() == YAML::EmitterStyle::Flow) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a flow-style map")));
+    if (parent.IsMap() && parent.size() == 0) {
+        return withFirstKey(yaml, parent, key, inner);
+    }
+    if (!parent.IsMap() || parent.Style() == YAML::EmitterStyle::Flow) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a flow-style map")));
     }
     const qsizetype first = yaml.offset(parent.begin()->first);
     QByteArray text = yaml.text();
-    return text.insert(first, entry + QByteArray(first - lineStart(text, first), ' '));
+    const QByteArray indent(first - lineStart(text, first), ' ');
+    return text.insert(first, newEntry(key, inner, indent) + indent);
+}
+
+/// The offset of the key that `path` ends with, in a block-style map.
+std::optional<qsizetype> keyOffset(const YamlText &yaml, const QStringList &path)
+{
+    const YAML::Node parent = yaml.nodeAt(path.mid(0, path.size() - 1));
+    if (parent.IsDefined() && parent.IsMap() && parent.Style() != YAML::EmitterStyle::Flow) {
+        for (const auto &pair : parent) {
+            if (QString::fromStdString(pair.first.Scalar()) == path.last()) {
+                return yaml.offset(pair.first);
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+/// For a value that is empty or has several lines.
+Result<QByteArray> withBlock(const YamlText &yaml, const QStringList &path, const Json &value)
+{
+    QByteArray text = yaml.text();
+    if (const auto key = keyOffset(yaml, path)) {
+        const QByteArray indent(*key - lineStart(text, *key), ' ');
+        return text.replace(*key, yaml.endOfBlock(*key, YamlText::Block::Key) - *key,
+                            newEntry(path.last(), value, indent));
+    }
+    if (!yaml.nodeAt(path.mid(0, path.size() - 1)).IsSequence()) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the value spans multiple lines")));
+    }
+    const qsizetype item = yaml.offset(yaml.nodeAt(path));
+    const qsizetype from = lineStart(text, item);
+    return text.replace(from, yaml.endOfBlock(item, YamlText::Block::Item) - from,
+                        blockItem(value, indentAt(text, item)));
 }
 
 Result<QByteArray> withValue(const YamlText &yaml, const TextChange &change, const Json &value)
@@ -82,9 +146,11 @@ Result<QByteArray> withValue(const YamlText &yaml, const TextChange &change, con
     if (change.onlyIfMissing || sameTree(present, yamlFrom(value))) {
         return failure(ErrorCode::NothingToDo);
     }
-    const auto span = yaml.spanOf(present);
+    const bool isBlock =
+        present.IsNull() || (!present.IsScalar() && present.Style() != YAML::EmitterStyle::Flow);
+    const auto span = isBlock ? std::nullopt : yaml.spanOf(present);
     if (!span) {
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("the value spans multiple lines")));
+        return withBlock(yaml, change.path, value);
     }
     QByteArray text = yaml.text();
     return text.replace(span->from, span->to - span->from, yamlText(value));
@@ -112,15 +178,20 @@ Result<QByteArray> withoutKey(const YamlText &yaml, const TextChange &change)
     }
     if (!parent.IsMap() || parent.Style() == YAML::EmitterStyle::Flow) {
         return parent.IsMap() ? Result<QByteArray>(
-                   tl::unexpected<Error>(cannotEdit(QStringLiteral("the key is in a flow-style map"))))
+                   std::unexpected<Error>(cannotEdit(QStringLiteral("the key is in a flow-style map"))))
                               : failure(ErrorCode::NothingToDo);
     }
-    for (const auto &pair : parent) {
-        if (QString::fromStdString(pair.first.Scalar()) == change.path.last()) {
-            return yaml.withoutBlock(yaml.offset(pair.first), YamlText::Block::Key);
-        }
+    const auto key = keyOffset(yaml, change.path);
+    if (!key) {
+        return failure(ErrorCode::NothingToDo);
     }
-    return failure(ErrorCode::NothingToDo);
+    const QByteArray &text = yaml.text();
+    if (!text.mid(lineStart(text, *key), *key - lineStart(text, *key)).contains('-')) {
+        return yaml.withoutBlock(*key, YamlText::Block::Key);
+    }
+    // The dash of a list item passes to its next key.
+    const qsizetype end = yaml.endOfBlock(*key, YamlText::Block::Key);
+    return QByteArray(text).remove(*key, end + indentAt(text, end).size() - *key);
 }
 
 /// The value of a flag, "a,b=c", without the part that is `item` or "item=...".
@@ -148,7 +219,7 @@ Result<QByteArray> withFlag(const YamlText &yaml, const TextChange &change)
 {
     const YAML::Node list = yaml.nodeAt(change.path);
     if (!list.IsSequence() || list.size() == 0 || list.Style() == YAML::EmitterStyle::Flow) {
-        return tl::unexpected<Error>(
+        return std::unexpected<Error>(
             cannotEdit(QStringLiteral("the value is not a block-style list of strings")));
     }
     const QByteArray word = scalarText(change.flag.toUtf8() + '=' + change.to);
@@ -156,7 +227,7 @@ Result<QByteArray> withFlag(const YamlText &yaml, const TextChange &change)
     if (const auto present = flagIn(list, change.flag)) {
         const auto span = yaml.spanOf(list[*present]);
         if (!span) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the flag spans multiple lines")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the flag spans multiple lines")));
         }
         return text.replace(span->from, span->to - span->from, word);
     }
@@ -171,7 +242,7 @@ Result<QByteArray> withoutItemAt(const YamlText &yaml, const YAML::Node &list,
         return failure(ErrorCode::NothingToDo);
     }
     if (list.Style() == YAML::EmitterStyle::Flow || list.size() == 1) {
-        return tl::unexpected<Error>(
+        return std::unexpected<Error>(
             cannotEdit(QStringLiteral("the list is flow-style or would become empty")));
     }
     return yaml.withoutBlock(yaml.offset(list[*item]), YamlText::Block::Item);
@@ -198,13 +269,12 @@ Result<TextChange> withoutPartOf(const YamlText &yaml, const TextChange &change)
     return result;
 }
 
-/// The list must already exist, with at least one line per item.
+/// The list must already exist.
 Result<QByteArray> withItem(const YamlText &yaml, const TextChange &change, const Json &value)
 {
     const YAML::Node list = yaml.nodeAt(change.path);
-    if (!list.IsSequence() || list.size() == 0 || list.Style() == YAML::EmitterStyle::Flow) {
-        return tl::unexpected<Error>(
-            cannotEdit(QStringLiteral("the value is not a non-empty block-style list")));
+    if (!list.IsSequence()) {
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("the value is not a list")));
     }
     const YAML::Node wanted = yamlFrom(value);
     for (std::size_t i = 0; i < list.size(); ++i) {
@@ -212,9 +282,16 @@ Result<QByteArray> withItem(const YamlText &yaml, const TextChange &change, cons
             return failure(ErrorCode::NothingToDo);
         }
     }
-    const qsizetype last = yaml.offset(list[list.size() - 1]);
-    const QByteArray indent = indentAt(yaml.text(), last);
     QByteArray text = yaml.text();
+    if (list.Style() == YAML::EmitterStyle::Flow) {
+        const auto span = yaml.spanOf(list);
+        if (!span) {
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("the value spans multiple lines")));
+        }
+        return text.insert(span->to - 1, (list.size() == 0 ? "" : ", ") + compactJson(value));
+    }
+    const qsizetype last = yaml.offset(list[list.size() - 1]);
+    const QByteArray indent = indentAt(text, last);
     const qsizetype end = yaml.endOfBlock(last, YamlText::Block::Item);
     const QByteArray begin = end > 0 && text.at(end - 1) != '\n' ? "\n" : "";
     return text.insert(end, begin + blockItem(value, indent));
@@ -236,8 +313,11 @@ Result<QByteArray> changed(const YamlText &yaml, const TextChange &change, const
     switch (change.kind) {
     case Kind::Set:
         return withValue(yaml, change, value);
-    case Kind::Remove:
-        return withoutKey(yaml, change);
+    case Kind::Remove: {
+        const YAML::Node parent = yaml.nodeAt(change.path.mid(0, change.path.size() - 1));
+        const bool isItem = parent.IsDefined() && parent.IsSequence() && yaml.nodeAt(change.path).IsDefined();
+        return isItem ? withoutItemAt(yaml, parent, change.path.last().toULong()) : withoutKey(yaml, change);
+    }
     case Kind::SetFlag:
         return withFlag(yaml, change);
     case Kind::RemoveFlag: {
@@ -251,7 +331,7 @@ Result<QByteArray> changed(const YamlText &yaml, const TextChange &change, const
         return withoutItemAt(yaml, list, itemIn(list, value));
     }
     default:
-        return tl::unexpected<Error>(cannotEdit(QStringLiteral("unsupported YAML edit")));
+        return std::unexpected<Error>(cannotEdit(QStringLiteral("unsupported YAML edit")));
     }
 }
 
@@ -282,7 +362,7 @@ void changeTree(YAML::Node &root, const TextChange &change, const Json &value)
         place = yamlFrom(value);
         break;
     case Kind::Remove:
-        parent.remove(last);
+        parent.IsSequence() ? dropItem(parent, change.path.last().toULong()) : void(parent.remove(last));
         break;
     case Kind::SetFlag: {
         const std::string word = change.flag.toStdString() + '=' + change.to.toStdString();
@@ -309,13 +389,13 @@ Result<QByteArray> editedYaml(const QByteArray &before, const TextChange &change
 {
     YamlText yaml(before);
     if (auto parsed = yaml.parse(); !parsed) {
-        return tl::unexpected<Error>(parsed.error());
+        return std::unexpected<Error>(parsed.error());
     }
     const Json value = parseJson(change.to).value_or(Json::value_t::discarded);
     try {
         if (change.kind == Kind::RemoveFromFlag) {
             const auto whole = withoutPartOf(yaml, change);
-            return whole ? editedYaml(before, *whole) : tl::unexpected<Error>(whole.error());
+            return whole ? editedYaml(before, *whole) : std::unexpected<Error>(whole.error());
         }
         if (const QStringList key = keyToRemove(yaml, change.path);
             change.kind == Kind::Remove && key != change.path) {
@@ -334,11 +414,11 @@ Result<QByteArray> editedYaml(const QByteArray &before, const TextChange &change
         YAML::Node meant = yaml.copy();
         changeTree(meant, change, value);
         if (!after.parse() || !sameTree(after.nodeAt({}), meant)) {
-            return tl::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
+            return std::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
         }
         return text;
     } catch (const YAML::Exception &error) {
-        return tl::unexpected<Error>(cannotEdit(QString::fromUtf8(error.what())));
+        return std::unexpected<Error>(cannotEdit(QString::fromUtf8(error.what())));
     }
 }
 

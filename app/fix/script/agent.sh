@@ -8,6 +8,8 @@
 # and gr_common (guard/script/trust.sh and digests.sh); also guard/script/searchpath.sh,
 # ownership.sh (path ownership) and contents.sh (file contents).
 #
+# The lock and the records of a fix are in gr_top, or in /run while that disk is full. Backups are always in gr_top.
+#
 # Exit codes: 3 path not in the expected state, 4 no space to write, 6 another fix is in progress, 7 not readable, 8 bad
 # backup, 122 writable by an unprivileged account, 124 timed out, 125 interrupted.
 
@@ -51,15 +53,16 @@ gr_do() {
         gr_e=122
     elif [ "$1" = gr_tools ] || [ -n "$gr_safe" ] || gr_may "$gr_top"; then
         [ "$1" = gr_tools ] || gr_safe=1
+        gr_find_spare
         case $1 in
         gr_keep | gr_write | gr_aside | gr_restore | gr_service | gr_store | gr_note)
-            gr_c=$gr_top/lock/call
+            gr_c=$(gr_place lock)/call
             gr_me $$ 2>/dev/null >"$gr_c"
             ;;
         esac
         ("$@") 2>&1 </dev/null
         gr_e=$?
-        [ -z "$gr_c" ] || rm -f "$gr_c"
+        [ -z "$gr_c" ] || rm -f "$gr_top/lock/call" "$gr_spare/lock/call" 2>/dev/null
     else
         gr_e=122
     fi
@@ -68,7 +71,7 @@ gr_do() {
 }
 
 gr_tools() {
-    for gr_t in base64 cp cut date find head ls mv readlink setsid sha256sum sort stat sync tail timeout wc; do
+    for gr_t in awk base64 cp cut date find head ls mv readlink setsid sha256sum sort stat sync tail timeout wc; do
         command -v "$gr_t" >/dev/null 2>&1 || echo "$gr_t"
     done
     [ -n "$gr_unsafe" ] || [ "$(id -u)" = 0 ] || echo root
@@ -114,53 +117,149 @@ gr_sync() {
     sync "$@" 2>/dev/null || sync
 }
 
-gr_owner() {
-    gr_first "$gr_top/lock/owner"
+# Sets gr_spare to the counterpart of gr_top in /run. Unless only root can change that, nothing can exist below it.
+gr_find_spare() {
+    gr_spare=${gr_top%/var/*}/run/gordian/fixes
+    [ -d "$gr_spare" ] && gr_may "$gr_spare" >/dev/null || gr_spare=/dev/null/gordian/fixes
 }
 
-# One fix at a time per node. The lock, with its owner file, is renamed onto an empty or missing directory, so a crash
-# leaves no ownerless lock. $2 lists abandoned runs, whose lock is released once their commands have exited.
+# The directory with the records of fix $1, or with "lock", the lock.
+gr_place() {
+    if [ -d "$gr_spare/$1" ]; then echo "$gr_spare/$1"; else echo "$gr_top/$1"; fi
+}
+
+# The nearest directory that exists, from $1 up.
+gr_existing() {
+    while [ -n "$1" ] && [ ! -d "$1" ]; do set -- "${1%/*}"; done
+    echo "${1:-/}"
+}
+
+# Does the disk of gr_top have $1 KiB and some inodes free? A file system without an inode limit reports none at all.
+gr_room() {
+    gr_p=$(gr_existing "$gr_top")
+    df -Pk "$gr_p" | awk -v need="$1" 'END { exit $4 < need }' &&
+        df -Pi "$gr_p" | awk 'END { exit $2 > 0 && $4 < 32 }'
+}
+
+gr_owner() {
+    gr_first "$gr_top/lock/owner" || gr_first "$gr_spare/lock/owner"
+}
+
+# Takes the lock in directory $1 for fix $2. The lock, with its owner file, is renamed onto an empty or missing
+# directory, so a crash leaves no ownerless lock.
+gr_lock() {
+    [ "$(gr_first "$1/lock/owner")" != "$2" ] || return 0
+    rm -rf "$1/lock.$2"
+    mkdir -p "$1/lock.$2" && echo "$2" >"$1/lock.$2/owner" && mv -T "$1/lock.$2" "$1/lock" 2>/dev/null && return
+    rm -rf "$1/lock.$2"
+    [ -d "$1/lock" ] || return 4
+    gr_first "$1/lock/owner"
+    return 6
+}
+
+# One fix at a time per node. Each looks at both places after it has locked one, so two never both go on.
+gr_claim() {
+    [ "$(gr_first "$1/lock/owner")" != "$2" ] || return 0
+    gr_lock "$1" "$2" || return
+    gr_find_spare
+    for gr_l in "$gr_top" "$gr_spare"; do
+        gr_o=$(gr_first "$gr_l/lock/owner") && [ "$gr_o" != "$2" ] || continue
+        rm -rf "$1/lock"
+        echo "$gr_o"
+        return 6
+    done
+}
+
+# Copies the records of a fix from directory $1 to $2. The plan goes last: it vouches for the others.
+gr_copy_records() {
+    mkdir -p "$2" || return
+    for gr_f in "$1/journal" "$1/superseded" "$1"/run.* "$1/plan.json"; do
+        [ -e "$gr_f" ] || continue
+        gr_g=$2/${gr_f##*/}
+        rm -rf "$2/copy"
+        cp -aT "$gr_f" "$2/copy" && gr_sync "$2/copy" && mv -fT "$2/copy" "$gr_g" || return
+    done
+    # A command that was reset for a retry.
+    for gr_f in "$2"/run.*; do
+        [ -e "$1/${gr_f##*/}" ] || rm -rf "$gr_f"
+    done
+    gr_sync "$2"
+}
+
+# Is a detached command of the fix with the records in $1 running? It writes there until it exits.
+gr_is_running() {
+    for gr_f in "$1"/run.*.pid; do
+        [ -e "${gr_f%.pid}.exit" ] || ! gr_lives "$gr_f" || return 0
+    done
+    return 1
+}
+
+# Locks the node for fix $1 in /run, and keeps its records there.
+gr_open_spare() {
+    gr_p=${gr_top%/var/*}/run/gordian
+    mkdir -p "$gr_p" && gr_may "$gr_p/fixes" >/dev/null && mkdir -p "$gr_p/fixes" || return 4
+    gr_find_spare
+    gr_claim "$gr_spare" "$1" || return
+    [ ! -d "$gr_spare/$1" ] || return 0
+    gr_wait && ! gr_is_running "$gr_top/$1" && gr_copy_records "$gr_top/$1" "$gr_spare/.$1" &&
+        mv -T "$gr_spare/.$1" "$gr_spare/$1" && return
+    rm -rf "$gr_spare/.$1" "$gr_spare/lock"
+    return 4
+}
+
+# Moves the lock and the records of fix $1 from /run to the disk. False if they have to stay there for now.
+gr_settle() {
+    [ -d "$gr_spare/$1" ] || return 0
+    gr_room 1024 && ! gr_is_running "$gr_spare/$1" && mkdir -p "$gr_top/$1/backup" && gr_lock "$gr_top" "$1" &&
+        gr_copy_records "$gr_spare/$1" "$gr_top/$1" && gr_sync "$gr_top" || return 4
+    [ ! -e "$gr_spare/lock/call" ] || cp "$gr_spare/lock/call" "$gr_top/lock/call"
+    mv -T "$gr_spare/$1" "$gr_spare/.$1"
+    rm -rf "$gr_spare/.$1" "$gr_spare/lock"
+    gr_prune "$gr_spare"
+} >/dev/null 2>&1
+
+gr_prune() {
+    rmdir "$1" 2>/dev/null && rmdir "${1%/*}" 2>/dev/null
+    return 0
+}
+
+# Locks the node for fix $1. $2 lists abandoned runs, whose lock is released once their commands have exited. With $3,
+# the fix may start on a full disk. The margin is wide, because what fills the disk may still be writing.
 gr_open() {
-    mkdir -p "$gr_top" || return 4
-    ! gr_first "$gr_top/$1/superseded" || return 6
+    ! gr_first "$(gr_place "$1")/superseded" || return 6
     for gr_o in ${2-}; do
-        for gr_f in "$gr_top/$gr_o"/run.*.pid; do
+        gr_d=$(gr_place "$gr_o")
+        for gr_f in "$gr_d"/run.*.pid; do
             ! gr_lives "$gr_f" || {
                 echo "$gr_o"
                 return 6
             }
         done
-        [ ! -d "$gr_top/$gr_o" ] || echo "$1" >"$gr_top/$gr_o/superseded"
+        [ ! -d "$gr_d" ] || echo "$1" >"$gr_d/superseded"
         gr_close "$gr_o"
     done
-    if [ "$(gr_owner)" != "$1" ]; then
-        rm -rf "$gr_top/lock.$1"
-        mkdir "$gr_top/lock.$1" && echo "$1" >"$gr_top/lock.$1/owner" || {
-            gr_forget "$1"
-            return 4
-        }
-        if ! mv -T "$gr_top/lock.$1" "$gr_top/lock" 2>/dev/null; then
-            rm -rf "$gr_top/lock.$1"
-            gr_owner
-            return 6
-        fi
+    gr_e=4
+    if [ -d "$gr_spare/$1" ] || { [ -n "${3-}" ] && ! gr_room 65536; }; then
+        gr_open_spare "$1" 2>/dev/null
+        gr_e=$?
     fi
+    if [ "$gr_e" = 4 ]; then
+        gr_claim "$gr_top" "$1" && { mkdir -p "$gr_top/$1/backup" || (exit 4); }
+        gr_e=$?
+    fi
+    # An earlier attempt may have left backups.
+    [ "$gr_e" != 4 ] || [ -e "$(gr_place "$1")/plan.json" ] || [ -d "$gr_top/$1/backup" ] || gr_forget "$1"
+    [ "$gr_e" = 0 ] || return "$gr_e"
     gr_wait || {
         gr_owner
         return 6
     }
-    if [ ! -d "$gr_top/$1/backup" ]; then
-        mkdir -p "$gr_top/$1/backup" || {
-            gr_forget "$1"
-            return 4
-        }
-    fi
 }
 
 # A call may still be running after its connection dropped. Never run two at once.
 gr_wait() {
     gr_k=0
-    while gr_lives "$gr_top/lock/call"; do
+    while gr_lives "$gr_spare/lock/call" || gr_lives "$gr_top/lock/call"; do
         [ "$gr_k" -lt 250 ] || return 6
         gr_k=$((gr_k + 1))
         sleep 0.1 2>/dev/null || sleep 1
@@ -171,20 +270,24 @@ gr_close() {
     rm -f "$gr_top/$1/backup/secret" "$gr_top/$1/backup/secret.new" "$gr_top/$1/backup/upload.part" \
         "$gr_top/$1/backup/upload"
     [ "$(gr_owner)" = "$1" ] || return 0
-    rm -rf "$gr_top/lock"
-    gr_sync "$gr_top"
+    gr_settle "$1"
+    for gr_l in "$gr_top" "$gr_spare"; do
+        [ "$(gr_first "$gr_l/lock/owner")" != "$1" ] || rm -rf "$gr_l/lock"
+    done
+    [ ! -d "$gr_top" ] || gr_sync "$gr_top"
 }
 
 # Removes all traces after a full rollback.
 gr_forget() {
     gr_close "$1"
-    rm -rf "${gr_top:?}/$1" "${gr_top:?}/lock.$1"
-    rmdir "$gr_top" 2>/dev/null && rmdir "${gr_top%/*}" 2>/dev/null
-    return 0
+    for gr_l in "$gr_top" "$gr_spare"; do
+        rm -rf "${gr_l:?}/$1" "${gr_l:?}/lock.$1" 2>/dev/null
+        gr_prune "$gr_l"
+    done
 }
 
 gr_store() {
-    gr_f=$gr_top/$1/$2
+    case $2 in backup/*) gr_f=$gr_top/$1/$2 ;; *) gr_f=$(gr_place "$1")/$2 ;; esac
     printf %s "$3" | base64 -d >"$gr_f.new" && gr_sync "$gr_f.new" && mv -f "$gr_f.new" "$gr_f" || return 4
 }
 
@@ -231,26 +334,49 @@ gr_upload_end() {
     touch -d "@$3" "$gr_f.part" && gr_sync "$gr_f.part" && mv -f "$gr_f.part" "$gr_f" || return 4
 }
 
+# A finished step may have freed the disk.
 gr_note() {
-    gr_t=$1
+    [ "$2" != "done" ] || gr_settle "$1"
+    gr_t=$(gr_place "$1")/journal
     shift
-    echo "$(date -u +%Y-%m-%dT%H:%M:%SZ) $*" >>"$gr_top/$gr_t/journal" && gr_sync "$gr_top/$gr_t/journal" || return 4
+    echo "$(date -u +%Y-%m-%dT%H:%M:%SZ) $*" >>"$gr_t" && gr_sync "$gr_t" || return 4
 }
 
-# Prints the fixes recorded here for a workstation that lacks them: one line each, plan and journal. Releases the lock
-# of a fix that never started or has finished, unless a call is running.
+# Prints the journal of fix $1. In case that is damaged, adds the steps that have left a backup or a command.
+gr_notes() {
+    gr_d=$(gr_place "$1")
+    [ ! -e "$gr_d/journal" ] || cat "$gr_d/journal"
+    echo
+    for gr_f in "$gr_top/$1"/backup/[0-9]*.kept "$gr_d"/run.a*.begun; do
+        [ -e "$gr_f" ] || continue
+        gr_f=${gr_f##*/}
+        gr_f=${gr_f#run.a}
+        echo "- begin ${gr_f%%.*}"
+    done
+}
+
+gr_has_begun() {
+    gr_notes "$1" | grep -aq ' begin '
+}
+
+# Prints the fixes recorded here for a workstation that lacks them, one line each: plan, journal and the plan's path.
+# Releases the lock of a fix that never started or has finished, unless a call is running.
 gr_hand_over() {
     gr_o=$(gr_owner)
     if [ -n "$gr_o" ] && gr_wait; then
-        if [ ! -e "$gr_top/$gr_o/plan.json" ]; then
+        gr_d=$(gr_place "$gr_o")
+        if [ ! -e "$gr_d/plan.json" ] && ! gr_has_begun "$gr_o"; then
             gr_forget "$gr_o"
-        elif tail -n 1 "$gr_top/$gr_o/journal" 2>/dev/null | grep -q ' applied$'; then
+        elif tail -n 1 "$gr_d/journal" 2>/dev/null | grep -q ' applied$'; then
             gr_close "$gr_o"
         fi
     fi
-    for gr_f in "$gr_top"/*/plan.json; do
-        [ ! -e "$gr_f" ] ||
-            echo "$(base64 "$gr_f" | tr -d '\n') $(base64 "${gr_f%/*}/journal" 2>/dev/null | tr -d '\n')"
+    for gr_l in "$gr_top"/* "$gr_spare"/*; do
+        gr_o=${gr_l##*/}
+        [ "$gr_l" = "$(gr_place "$gr_o")" ] || continue
+        gr_g=$(gr_notes "$gr_o" | base64 | tr -d '\n')
+        [ ! -e "$gr_l/plan.json" ] && ! gr_has_begun "$gr_o" ||
+            echo "$(base64 "$gr_l/plan.json" 2>/dev/null | tr -d '\n') $gr_g $gr_l/plan.json"
     done
 }
 
@@ -261,6 +387,7 @@ gr_sound() {
 
 # Backs up $3, which must match digest $4, as $2 and verifies the hash. An existing backup is not overwritten.
 gr_keep() {
+    gr_settle "$1" || return
     gr_b=$gr_top/$1/backup/$2
     if [ -e "$gr_b.kept" ]; then
         gr_sound "$gr_b" "$4" || return 8
@@ -382,7 +509,7 @@ gr_refill() {
 # 6 ($7 backup, $8 path, ...). At the start they must match their backups, and paths in $6 must be root-only.
 # A repeat call resumes reading.
 gr_run() {
-    gr_r=$gr_top/$1/run.$2
+    gr_r=$(gr_place "$1")/run.$2
     KEEP=$gr_top/$1/backup WAS=$5
     export KEEP WAS
     if [ ! -d "$gr_r.begun" ]; then
@@ -418,6 +545,7 @@ gr_run() {
 # Runs the undo $4 of command $2 unless gr_disarm is called within $3 seconds: the command may cut off the workstation.
 # The command then counts as interrupted. The other arguments are those of gr_run.
 gr_arm() {
+    gr_settle "$1" || return
     gr_r=$gr_top/$1/run.$2
     gr_fit "$6" || return
     : >"$gr_r.armed" || return 4
@@ -492,15 +620,16 @@ gr_after() {
 
 # Did command $2 of fix $1 start? If so, waits for it: never roll back while it is running.
 gr_ran() {
-    [ -e "$gr_top/$1/plan.json" ] || return 8
-    [ -d "$gr_top/$1/run.$2.begun" ] || return 1
-    gr_follow "$gr_top/$1/run.$2" >/dev/null
+    gr_d=$(gr_place "$1")
+    [ -e "$gr_d/plan.json" ] || return 8
+    [ -d "$gr_d/run.$2.begun" ] || return 1
+    gr_follow "$gr_d/run.$2" >/dev/null
     return 0
 }
 
 # A rollback command, or a step of a recovery, can be retried until it succeeds.
 gr_again() {
-    gr_r=$gr_top/$1/run.$2
+    gr_r=$(gr_place "$1")/run.$2
     [ -d "$gr_r.begun" ] || return 0
     gr_follow "$gr_r" >/dev/null || rm -rf "$gr_r".*
 }
@@ -509,11 +638,7 @@ gr_again() {
 # $KEEP is the backup directory of fix $4, or before it has one, the nearest existing parent.
 gr_ask() {
     gr_fit "${3-}" || return
-    KEEP=$gr_top${4:+/$4/backup}
-    while [ ! -d "$KEEP" ]; do
-        KEEP=${KEEP%/*}
-        KEEP=${KEEP:-/}
-    done
+    KEEP=$(gr_existing "$gr_top${4:+/$4/backup}")
     export KEEP
     gr_said timeout -k 2 "$1" sh -c "$gr_common$gt_nl$2"
 }

@@ -7,15 +7,11 @@
 # Redacts secrets from user-visible text. $1 is the path, if the text is a file.
 # shellcheck disable=SC2120 # agent.sh passes it
 gr_clean() {
-    if command -v awk >/dev/null; then
-        {
-            echo "$gr_n 0 ${1-}"
-            cat
-            echo
-        } | awk "$gr_filter"
-    else
-        sed "/$gt_suspect/s/.*/withheld/"
-    fi
+    {
+        echo "$gr_n 0 ${1-}"
+        cat
+        echo
+    } | awk "$gr_filter"
 }
 
 gr_said() {

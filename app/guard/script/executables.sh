@@ -7,7 +7,7 @@
 #
 # GORDIAN_PATH is the node's own PATH, including untrusted directories. It is set only for root on a live node.
 
-gx_bundled='' gx_doubts='' gx_safe=' ' gx_box=/proc/self/fd/6
+gx_bundled='' gx_replaced='' gx_doubts='' gx_safe=' ' gx_box=/proc/self/fd/6
 # Administrators replace these with wrappers even in /usr/bin.
 # Other scripts there are read only if they are in gx_doubts.
 gx_wrapped=' conmon containerd crictl crio crun ctr docker etcd etcdctl etcdutl k0s k3s kubeadm kubectl kubelet rke2 runc systemctl '
@@ -76,6 +76,7 @@ gx_find() {
         esac
         [ ! -f "$gx_bundled/$gx_name" ] || gx_files=$gx_files:$gx_bundled/$gx_name
         gx_path=${GORDIAN_PATH:-$PATH}:
+        case $gx_replaced in *" $gx_name "*) gx_path=$gt_system$gx_path ;; esac
         while [ -n "$gx_path" ]; do
             gx_dir=${gx_path%%:*}/$gx_name gx_path=${gx_path#*:}
             [ -f "$gx_dir" ] || [ -h "$gx_dir" ] || continue

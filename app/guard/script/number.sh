@@ -30,7 +30,3 @@ number() {
 operand() {
     case $1 in '' | -* | *[!A-Za-z0-9_.:/@%+=,-]*) return 1 ;; esac
 }
-
-# Without awk, any line that might hold a secret is dropped entirely.
-# shellcheck disable=SC2034
-gt_suspect='[Kk][Ee][Yy]\|[Pp][Aa][Ss][Ss]\|[Tt][Oo][Kk][Ee][Nn]\|[Ss][Ee][Cc][Rr][Ee][Tt]\|[Aa][Uu][Tt][Hh]\|[Cc][Rr][Ee][Dd]\|:[^ ]*@\|eyJ'

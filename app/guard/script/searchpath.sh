@@ -10,27 +10,37 @@
 # programs. All of that is in a tmpfs that is mounted nowhere: it exists only as descriptor 6 (gx_box) of this shell and
 # its children.
 
+PASSED_OVER=''
+
 # gx_init TOOL...: sets PATH. TOOL are the programs of the calling script.
 # False if nothing may run; gt_why is then the path at fault.
+# If one of these fails the check, the system's copies take their place, and PASSED_OVER is the path at fault.
 gx_init() {
     unset TIME_STYLE QUOTING_STYLE
     gt_system=/usr/bin:/bin: gx_tools="$* /bin/sh chmod grep ln mkdir mount sleep unshare"
     gx_directories "$PATH"
     # shellcheck disable=SC2086 # one word a tool
-    gx_check $gx_tools || {
-        gx_directories "$gt_system$GORDIAN_PATH"
-        gx_check $gx_tools
-    } || return 1
+    gx_check $gx_tools || gx_replace_tools || return 1
     gx_survey || {
         gt_why=$PATH
         return 1
     }
     gx_judge
     ! gx_callers || gx_judge
+    gx_first=${gx_first:-$PASSED_OVER}
     [ -z "$gx_first" ] || gx_withhold || {
         gt_why=$gx_first
         return 1
     }
+}
+
+# Only the tools change their place: any other name must still find the program that the node uses.
+gx_replace_tools() {
+    PASSED_OVER=${gt_why%%"$gt_nl"*} gx_replaced=" $gx_tools " gx_safe=' '
+    # Until gx_withhold sets the final one.
+    PATH=$gt_system$PATH
+    # shellcheck disable=SC2086 # one word a tool
+    gx_check $gx_tools
 }
 
 # Splits search path $1 into gx_kept and gx_dropped, one word a directory.
@@ -255,6 +265,14 @@ gx_withhold() {
     set +f
     [ -n "$gx_line" ] && chmod 755 "$gx_box"/withheld/* || return 1
     set -- "$gx_box/withheld"
+    if [ -n "$PASSED_OVER" ]; then
+        mkdir -m 755 "$gx_box/tools" || return 1
+        for gx_each in $gx_replaced; do
+            gx_file=$(command -v "$gx_each")
+            case $gx_file in /*) ln -sf "$gx_file" "$gx_box/tools/" || return 1 ;; esac
+        done
+        set -- "$gx_box/tools" "$@"
+    fi
     for gx_dir in $gx_kept; do
         # A child that closes descriptor 6 must still find the system's programs, so there the stand-ins
         # only come first.

@@ -32,6 +32,7 @@ QVector<Filled> textsOf(const Action &action)
                           {action.command},
                           {action.undo},
                           {action.was},
+                          {action.targets},
                           {action.file, Filled::Kind::Word},
                           {action.replacedBy, Filled::Kind::Word},
                           {action.unit, Filled::Kind::Word},
@@ -144,7 +145,7 @@ QStringList undeclaredOptions(Action action, const QVector<FixOption> &options)
     QStringList names;
     rewriteTemplates(action, [&](const QString &text) {
         for (const QRegularExpressionMatch &match : placeholder.globalMatch(text)) {
-            if (std::ranges::count(options, match.captured(1), placeholderOf) == 0) {
+            if (!std::ranges::contains(options, match.captured(1), placeholderOf)) {
                 names.append(match.captured(1));
             }
         }
@@ -155,7 +156,8 @@ QStringList undeclaredOptions(Action action, const QVector<FixOption> &options)
 /// Resolved for the distribution.
 Action placed(Action action, const Distribution &distribution)
 {
-    for (QString *text : {&action.check, &action.command, &action.undo, &action.was, &action.file}) {
+    for (QString *text :
+         {&action.check, &action.command, &action.undo, &action.was, &action.targets, &action.file}) {
         *text = distribution.filled(*text);
     }
     for (QString &touched : action.touches) {
@@ -227,7 +229,7 @@ private:
         if (fix.verification.command.trimmed().isEmpty()) {
             say(verify, QStringLiteral("no verification"));
         }
-        if (fix.actions.isEmpty()) {
+        if (fix.actions.isEmpty() && rule.reads.isEmpty()) {
             say(place, QStringLiteral("no actions"));
         }
         if (fix.risk == FixRisk::Low && (!fix.interrupts.isEmpty() || fix.downtimeSeconds > 0)) {

@@ -30,10 +30,10 @@ bool isDerivable(const KnowledgeBase &knowledge, const QString &id)
     const QStringList parts = id.split(QLatin1Char('.'));
     if (parts.size() == 2
         && (parts.first() == u"changed" || parts.first() == u"added" || parts.first() == u"removed")) {
-        return std::ranges::count(knowledge.state(), parts.last(), &StateItem::id) > 0;
+        return std::ranges::contains(knowledge.state(), parts.last(), &StateItem::id);
     }
     return parts.size() == 3 && parts.at(0) == QLatin1String("derived") && knowledge.component(parts.at(1))
-        && std::ranges::count(knowledge.errorPatterns(), parts.at(2), &ErrorPattern::id) > 0;
+        && std::ranges::contains(knowledge.errorPatterns(), parts.at(2), &ErrorPattern::id);
 }
 
 bool probeExists(const KnowledgeBase &knowledge, const QString &glob)
@@ -66,7 +66,7 @@ QString unresolved(const KnowledgeBase &knowledge, const Reference &reference)
         return knowledge.cause(id) || isDerivable(knowledge, id) ? QString()
                                                                  : QStringLiteral("no cause \"%1\"").arg(id);
     case Reference::Kind::Recovery:
-        return std::ranges::count(knowledge.recoveries(), id, &RecoveryRule::id) > 0
+        return std::ranges::contains(knowledge.recoveries(), id, &RecoveryRule::id)
             ? QString()
             : QStringLiteral("no recovery \"%1\"").arg(id);
     case Reference::Kind::Explained:
@@ -187,7 +187,7 @@ QString placeholderError(const KnowledgeBase &knowledge, const QString &name, co
     if (name.contains(differenceRegex) || name.contains(supplied)) {
         return {};
     }
-    if (name.startsWith(u"list.") || name.startsWith(u"all.")) {
+    if (name.startsWith(u"list.") || name.startsWith(u"all.") || name.startsWith(u"lines.")) {
         return placeholderError(knowledge, name.section(u'.', 1), use);
     }
     if (name.startsWith(QLatin1String("other."))) {

@@ -15,6 +15,7 @@ namespace gordian::network {
 namespace {
 
 constexpr int kMaxBackendsWalked = 3;
+constexpr int kDiscardPort = 9;
 
 /// A loss between the nodes, which their counters show.
 Drop dropAt(NetworkDrop::Kind kind, const NodeNetwork &node, const QString &location, const QString &evidence)
@@ -85,6 +86,38 @@ public:
     bool hasLearnedMtu(const PlannedTest &test) const
     {
         return test.kind == FullSize && test.reason == NetworkTest::Reason::Unreachable && answersPing(test);
+    }
+
+    /// Applications do not need pings. A reset alone proves little, because a rule may have sent it, so the
+    /// path must be free of filters too.
+    bool isOnlyPingLost(const PlannedTest &test) const
+    {
+        const auto isOfPair = [&](const PlannedTest &each) {
+            return each.kind == PodToPod && each.from == test.from && each.to == test.to;
+        };
+        const auto isClearFor = [&](const QString &protocol) {
+            PlannedTest other = test;
+            other.kind = PodToPod;
+            other.protocol = protocol;
+            other.port = kDiscardPort;
+            const Walk walk = walkTest(m_topology, other, 0);
+            return walk.isComplete && !walk.meetsFilter
+                && std::ranges::none_of(walk.obstacles,
+                                        [&](const Obstacle &each) { return explains(each, other); });
+        };
+        // Without a rule or setting to blame, a ping that sometimes passes shows a lossy or narrow path.
+        const bool isBlocked =
+            (test.drop && !test.drop->isSuspect() && test.drop->kind != NetworkDrop::Kind::InTransit
+             && test.drop->kind != NetworkDrop::Kind::Mtu)
+            || std::ranges::none_of(m_tests, [&](const PlannedTest &each) {
+                   return isOfPair(each) && each.protocol == u"icmp"
+                       && (each.sender->answers.value(each.key())
+                           + each.sender->resendAnswers.value(each.key()))
+                              .contains(u"ok");
+               });
+        return test.protocol == u"icmp" && isBlocked && (test.kind != FullSize || !answersPing(test))
+            && passes([&](const PlannedTest &each) { return isOfPair(each) && each.protocol == u"tcp"; })
+            && isClearFor(QStringLiteral("tcp")) && isClearFor(QStringLiteral("udp"));
     }
 
 private:
@@ -269,6 +302,8 @@ void locateDrops(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes)
             test->outcome = NetworkTest::Outcome::Denied;
         } else if (!test->drop && locator.hasLearnedMtu(*test)) {
             discount(*test, NetworkTest::Reason::LowerPathMtu);
+        } else if (locator.isOnlyPingLost(*test)) {
+            discount(*test, NetworkTest::Reason::PingsBlocked);
         }
     }
 }

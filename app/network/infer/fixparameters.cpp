@@ -51,7 +51,7 @@ QString tunnelEntry(const Path &path, const Nodes &nodes)
             return gatewayTo(path.node, pod.address) == gateway;
         };
         return &other != &path.peer
-            && (std::ranges::count(other.links, mac, &Link::mac) > 0
+            && (std::ranges::contains(other.links, mac, &Link::mac)
                 || !other.value("address", gateway).isEmpty()
                 || std::ranges::any_of(other.pods, isBehindGateway));
     });

@@ -17,7 +17,7 @@ bool canMatch(const QString &rule, const PlannedTest &test)
     static const QRegularExpression port(QStringLiteral(R"((?<!! --)dport (\d+) )"));
     const QString named = port.match(rule).captured(1);
     return named.isEmpty() || test.kind == NetworkTest::Kind::ApiService || named.toInt() == test.port
-        || (test.from != test.to && std::ranges::count(test.sender->links, named, &Link::port) > 0);
+        || (test.from != test.to && std::ranges::contains(test.sender->links, named, &Link::port));
 }
 
 /// A rule of this class that counted the resent packets. Its counter is named "CLASS VETH LOCATION | RULE".

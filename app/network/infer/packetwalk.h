@@ -96,6 +96,7 @@ struct Walk {
     QVector<std::pair<const Netns *, QString>> devices = {}; ///< that the packets passed
     bool isComplete = false; ///< the packets returned, or left the known nodes
     bool isRandom = false;
+    bool meetsFilter = false; ///< a rule drops or may reject the packets, whether or not it counted any
 
     bool isReply = false;
     int hopsLeft = 32; ///< these end loops in routes and chains

@@ -80,7 +80,7 @@ QString sharedClusterRange(const Netns &at, const Netns &pod)
     const QString own = at.node->pods.value(0).address;
     for (const PodRange &range : at.node->podRanges) {
         if (!range.isLocal && isIpv6(own) == isIpv6(pod.pod.address) && isInRange(own, range.cidr)
-            && std::ranges::count(pod.node->podRanges, range.cidr, &PodRange::cidr) > 0) {
+            && std::ranges::contains(pod.node->podRanges, range.cidr, &PodRange::cidr)) {
             return range.cidr;
         }
     }

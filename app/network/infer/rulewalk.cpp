@@ -211,6 +211,7 @@ private:
         if (rule.checksReversePath && !arrivesOffRoute(m_walk, m_at, m_packet, rule.text.contains(u"mark"))) {
             return;
         }
+        m_walk.meetsFilter |= isCertain || rule.text.contains(u"reject", Qt::CaseInsensitive);
         const bool isCounted =
             rule.text == chain.dropPolicy ? !counterOf(chain, rule).isEmpty() : rule.isCounted;
         // ARP requests are rate limited, so they are not repeated with the test.

@@ -89,8 +89,16 @@ void discountDependentFailures(QVector<PlannedTest> &tests)
     const auto hasFailed = [](const PlannedTest &test) {
         return test.outcome == NetworkTest::Outcome::Failed;
     };
+    // Lost pings may be blocked on purpose, and must not hide an application that fails.
+    const auto isOutweighed = [&](const PlannedTest &ping) {
+        return ping.protocol == u"icmp" && std::ranges::any_of(tests, [&](const PlannedTest &each) {
+                   return each.kind == NetworkTest::Kind::PodToPod && each.from == ping.from
+                       && each.to == ping.to && each.protocol == u"tcp"
+                       && each.outcome == NetworkTest::Outcome::Passed;
+               });
+    };
     const bool isPathBroken = std::ranges::any_of(tests, [&](const PlannedTest &test) {
-        return hasFailed(test) && !test.isForApplication() && !test.isToNode()
+        return hasFailed(test) && !isOutweighed(test) && !test.isForApplication() && !test.isToNode()
             && test.kind != NetworkTest::Kind::DnsUpstream;
     });
     for (PlannedTest &test : tests) {
@@ -115,7 +123,7 @@ void discountFiltered(QVector<PlannedTest> &tests)
         return test.reportedKind == NetworkTest::Kind::Tunnel
             && (failedPairs.contains({test.from, test.to}) || isFilteredByHost(test));
     });
-    const bool knowsDnsPods = std::ranges::count(tests, NetworkTest::Kind::DnsPod, &NetworkTest::kind) > 0;
+    const bool knowsDnsPods = std::ranges::contains(tests, NetworkTest::Kind::DnsPod, &NetworkTest::kind);
     for (PlannedTest &test : tests) {
         // Only the API server needs the kubelet port, so a firewall may close it between workers.
         if (test.kind == NetworkTest::Kind::NodeToNode && test.sender->api.isEmpty()) {

@@ -52,6 +52,12 @@ void readOutcome(PlannedTest &test)
         }
         return;
     }
+    if (const QString address = answerValue(answers + again, "connects"); !address.isEmpty()) {
+        test.outcome = NetworkTest::Outcome::Passed;
+        test.reason = Overridden;
+        test.detail = address;
+        return;
+    }
     static const QStringList codes =
         QStringLiteral("NODATA,FORMERR,SERVFAIL,NXDOMAIN,NOTIMP,REFUSED").split(u',');
     const QString code =

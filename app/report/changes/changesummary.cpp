@@ -29,16 +29,18 @@ constexpr std::array kSectionTitles{"",
 constexpr std::array kObstacles{
     "",
     QT_TRANSLATE_NOOP("report",
-                      "A revert is offered only for the change that most likely explains a failure."),
+                      "Only the change that most likely explains a failure has its revert offered as a fix."),
     QT_TRANSLATE_NOOP("report",
-                      "Gordian never reverts data, credentials or versions: the cluster may already depend "
-                      "on the new value."),
+                      "Gordian offers no revert of data, credentials or versions: the cluster may already "
+                      "depend on the new value."),
     QT_TRANSLATE_NOOP("report",
                       "This is reverted only if it is suspected by itself, and only to the state that this "
                       "node had in an earlier check."),
     QT_TRANSLATE_NOOP("report",
                       "The earlier content was not kept, has secrets, or cannot be restored by itself."),
-    QT_TRANSLATE_NOOP("report", "Gordian has no automated revert for this change.")};
+    QT_TRANSLATE_NOOP("report", "Gordian has no automated revert for this change."),
+    QT_TRANSLATE_NOOP("report",
+                      "Gordian made this change to repair a fault, which returns if it is reverted.")};
 
 /// In the order of ObjectKind.
 constexpr std::array kIcons{"file",      "file",      "file", "file",        "power",    "package",
@@ -72,6 +74,10 @@ QVector<FaultRow> reasonsOf(const AssessedChange &change, const CaseFormatter &w
         ? words.say(QT_TRANSLATE_NOOP("report", "%1, at its next start"))
         : u"%1"_s;
     QVector<FaultRow> rows{
+        {words.say(QT_TRANSLATE_NOOP("report", "Made by")),
+         change.fixRun.isEmpty() ? QString()
+                                 : words.say(QT_TRANSLATE_NOOP("report", "Gordian, with the fix %1 (run %2)"))
+                                       .arg(change.fix, change.fixRun)},
         {words.say(QT_TRANSLATE_NOOP("report", "Read by")), reader.isEmpty() ? reader : use.arg(reader)},
         {words.say(QT_TRANSLATE_NOOP("report", "Named by")), change.citation.lines.value(0)},
         {words.say(QT_TRANSLATE_NOOP("report", "Compared with")),
@@ -109,8 +115,13 @@ void addTimes(ReportedChange &shown, const CaseFormatter &words)
 void describe(ReportedChange &shown, const CaseFormatter &words)
 {
     const AssessedChange &change = shown.first;
-    shown.subject = words.on(change.label, shown.nodes);
     shown.values = describeValues(change, words.phrases());
+    shown.origin = !change.fixRun.isEmpty()
+        ? words.say(QT_TRANSLATE_NOOP("report", "made by Gordian's fix %1")).arg(change.fix)
+        : change.hasPassedCheck ? words.say(QT_TRANSLATE_NOOP("report", "passed a healthy check"))
+                                : QString();
+    shown.subject = words.on(change.label, shown.nodes)
+        + (shown.origin.isEmpty() ? QString() : u" (%1)"_s.arg(shown.origin));
     shown.place = dotSeparated({change.node.isEmpty() ? words.say(QT_TRANSLATE_NOOP("report", "API object"))
                                                       : words.nodeNames(shown.nodes),
                                 change.label.startsWith(change.object.in) ? QString() : change.object.in});
@@ -240,7 +251,7 @@ ChangeSummary summarizeChanges(const CaseFormatter &words, ChangeView view)
         }
         QVector<ReportedChange> &listed = summary.sections.last().changes;
         const QString key =
-            QStringList{change.object.in, change.label, change.before, change.after}.join(u'\n');
+            QStringList{change.object.in, change.label, change.before, change.after, change.fix}.join(u'\n');
         if (!places.contains(key)) {
             places.insert(key, listed.size());
             listed.emplace_back().first = change;

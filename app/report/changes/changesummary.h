@@ -24,8 +24,9 @@ struct ReportedChange {
     AssessedChange first;
     QStringList ids;
     QStringList nodes; ///< IDs
-    QString subject; ///< "kubelet maxPods on w1"
+    QString subject; ///< "kubelet maxPods on w1", with the origin in parentheses
     QString values; ///< "110 → 50", "added"
+    QString origin; ///< that Gordian made it, or that it passed a healthy check; may be empty
     QString place; ///< "w1 · /var/lib/kubelet/config.yaml"
     QString time; ///< when it was made, or the range; may be empty
     QString icon; ///< a name in resources/icons

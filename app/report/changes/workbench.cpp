@@ -137,7 +137,7 @@ void WorkbenchWriter::addChanges()
     std::ranges::stable_sort(changes, {}, distance);
     const auto add = [&](std::initializer_list<int> distances) {
         for (const ReportedChange &each : std::as_const(changes)) {
-            if (std::ranges::count(distances, distance(each)) > 0) {
+            if (std::ranges::contains(distances, distance(each))) {
                 m_bench.changes.append({each.subject,
                                         each.values,
                                         each.first.modified.isValid() ? each.time : QString(),

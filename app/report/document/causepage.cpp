@@ -3,6 +3,7 @@
 
 #include "report/document/causepage.h"
 
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
 #include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
@@ -106,7 +107,7 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
     QVector<Fix> found;
     for (const FixRule &rule : knowledge.fixes()) {
         if (rule.causes.contains(cause.id)) {
-            found.append(rule.fix);
+            found.append(labeled(rule.fix));
         }
     }
     if (!found.isEmpty() || !cause.recoveries.isEmpty()) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/document.h"
 
+#include "casefile/casestore.h"
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "report/changes/comparison.h"
@@ -118,7 +119,7 @@ void insertAfterLead(ReportDocument &document, const DocumentPart &part)
 DocumentPart notesPart(const ReportContext &context)
 {
     DocumentPart part{QStringLiteral("notes"), context.say(QT_TRANSLATE_NOOP("report", "Operator's notes"))};
-    for (const QString &line : context.investigated().notes.split(u'\n', Qt::SkipEmptyParts)) {
+    for (const QString &line : exportedNotes(context.investigated()).split(u'\n', Qt::SkipEmptyParts)) {
         part.blocks << TextBlock{line};
     }
     return part;

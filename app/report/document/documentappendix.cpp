@@ -5,6 +5,7 @@
 #include "core/lists.h"
 #include "drawing/timelinepicture.h"
 #include "report/computedtext.h"
+#include "report/document/explanation.h"
 #include "report/document/networkblocks.h"
 
 #include <QSet>
@@ -95,27 +96,26 @@ QString AppendixComposer::placeOf(const FindingGroup &similar) const
 QVector<Block> AppendixComposer::causes() const
 {
     QVector<Block> blocks;
-    const auto titled = [&](const char *title, qsizetype count, const Block &block) {
-        if (count > 0) {
-            blocks << TextBlock{say(title), TextEmphasis::Strong} << block;
-        }
-    };
     for (qsizetype at = 0; at < m_narrative.causes.size(); ++at) {
         const ReportedCause &cause = m_narrative.causes.at(at);
         blocks << (at < causesOnPage(m_context.investigated()) ? QVector<Block>{HeadingBlock{cause.title}}
                                                                : causeBlocks(cause));
-        titled(QT_TRANSLATE_NOOP("report", "Symptoms expected to clear after the fix"), cause.follows.size(),
-               listOf(cause.follows));
-        titled(QT_TRANSLATE_NOOP("report", "Additional evidence"), cause.extraEvidence.size(),
-               quotesOf(cause.extraEvidence));
-        titled(QT_TRANSLATE_NOOP("report", "Conflicting evidence"), cause.against.size(),
-               quotesOf(cause.against));
+        // The page has the other topics.
+        const QList topics{CauseTopic::Conflicts, CauseTopic::Symptoms, CauseTopic::MoreEvidence};
+        for (const CauseSection &section : explanationOf(cause, m_context.phrases)) {
+            if (topics.contains(section.topic)) {
+                blocks << TextBlock{section.title, TextEmphasis::Strong} << section.blocks;
+            }
+        }
         blocks << LinksBlock{cause.sources};
     }
     for (const CycleExplanation *cycle : distinctCycles(m_context.diagnosis())) {
         blocks << HeadingBlock{m_context.in(cycle->title)};
-        titled(QT_TRANSLATE_NOOP("report", "Log lines showing the dependency cycle"), cycle->evidence.size(),
-               quoted(cycle->evidence));
+        if (!cycle->evidence.isEmpty()) {
+            blocks << TextBlock{say(QT_TRANSLATE_NOOP("report", "Log lines showing the dependency cycle")),
+                                TextEmphasis::Strong}
+                   << quoted(cycle->evidence);
+        }
     }
     return blocks;
 }

@@ -5,6 +5,7 @@
 #include "core/lists.h"
 #include "core/overallhealth.h"
 #include "core/text/join.h"
+#include "report/document/explanation.h"
 #include "report/document/networkblocks.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/componentstate.h"
@@ -170,14 +171,13 @@ void PageComposer::addKeyEvidence()
         blocks.prepend(CauseBlock{cause.title, cause});
     }
     if (!cause.against.isEmpty() && !isTicket()) {
-        blocks << TextBlock{say(QT_TRANSLATE_NOOP("report", "Conflicting evidence")), TextEmphasis::Strong}
+        blocks << TextBlock{topicTitle(CauseTopic::Conflicts, cause.confidence, m_context.phrases),
+                            TextEmphasis::Strong}
                << quotesOf(cause.against.first(1));
     }
     m_parts.append({QStringLiteral("proof"),
-                    cause.confidence == Confidence::Confirmed
-                        ? say(QT_TRANSLATE_NOOP("report", "Confirming evidence"))
-                        : say(QT_TRANSLATE_NOOP("report", "Supporting evidence")),
-                    blocks, DocumentPart::Kind::Cause, true});
+                    topicTitle(CauseTopic::Proof, cause.confidence, m_context.phrases), blocks,
+                    DocumentPart::Kind::Cause, true});
 }
 
 void PageComposer::addCycles()

@@ -35,6 +35,11 @@ Json changesAsJson(const ReportContext &context)
         insertIf(json, "cause", shown.cause);
         insertIf(json, "noRevert", shown.cause.isEmpty() ? QString() : shown.obstacle);
         insertIf(json, "readBy", change.reader);
+        insertIf(json, "madeByFix", change.fix);
+        insertIf(json, "fixRun", change.fixRun);
+        if (change.hasPassedCheck) {
+            json["passedHealthyCheck"] = true;
+        }
         return json;
     };
     const ChangeAssessment &changes = context.diagnosis().stateChanges;

@@ -23,10 +23,11 @@ bool isAlwaysExported(const QString &parent, const QString &key)
             "nodes.privilege failure.layer causes.confidence causes.explains causes.silences "
             "causes.decidedBy "
             "causes.aliases fix.nodes causes.object causes.actual causes.expected causes.expectedFrom "
-            "causes.error causes.related "
+            "causes.error causes.related causes.editor "
             "causes.sources causes.outrankedBy dismissed.why dismissed.by findings.reason gaps.reason "
             "cycles.components cause fix planHash plannedAt finding began ended undone events.at "
             "events.what causes.title causes.sentence next.command next.reason "
+            "coverage.notChecked unreadLists.resource "
             "tests.from tests.to tests.outcome tests.reason tests.protocol")
             .split(u' ');
     static const QSet<QString> members(names.cbegin(), names.cend());
@@ -42,7 +43,7 @@ QString evidenceKey(const QString &node, const QString &probe, int lastLine)
 
 class JsonFilter {
 public:
-    explicit JsonFilter(const ReportDocument &document)
+    explicit JsonFilter(const ReportDocument &document) : m_caveat(document.headline.caveat)
     {
         allow({document.headline.why, document.headline.next.text, document.headline.next.command});
         for (const DocumentPart &part : document.page + document.appendix) {
@@ -129,12 +130,15 @@ private:
         auto &members = object.get_ref<Json::object_t &>();
         for (auto member = members.begin(); member != members.end();) {
             const QString key = QString::fromStdString(member->first);
-            const bool isKept = isAlwaysExported(parent, key) || filter(key, member->second);
+            const bool isInCaveat =
+                parent == u"unreadLists" && key == u"error" && m_caveat.contains(jsonText(member->second));
+            const bool isKept = isAlwaysExported(parent, key) || isInCaveat || filter(key, member->second);
             member = isKept ? std::next(member) : members.erase(member);
         }
         return true;
     }
 
+    QString m_caveat;
     QSet<QString> m_shown;
     QHash<QString, QStringList> m_quotes; ///< by evidenceKey()
 };

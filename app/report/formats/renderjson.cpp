@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/fixing/revision.h"
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
+#include "remedy/changejson.h"
 #include "report/report.h"
 
 #include "casefile/casestore.h"
@@ -78,6 +80,21 @@ Json evidence(const Evidence &piece)
     return json;
 }
 
+void addObjectGaps(Json &coverage, const WorkloadCoverage &objects)
+{
+    for (const QString &resource : objects.unread) {
+        Json list{{"resource", resource}};
+        if (const ListFailure *why = findBy(objects.listFailures, resource, &ListFailure::resource)) {
+            list["error"] = why->message;
+            list["unexpectedReply"] = why->isUnexpectedReply;
+        }
+        coverage["unreadLists"].push_back(list);
+    }
+    for (const auto &[kind, count] : objects.uncheckedKinds.asKeyValueRange()) {
+        coverage["uncheckedKinds"].push_back({{"kind", kind}, {"count", count}});
+    }
+}
+
 class JsonWriter {
 public:
     explicit JsonWriter(const ReportContext &context) : m_context(context) { }
@@ -112,7 +129,7 @@ public:
                 {"healthyChecks",
                  jsonArray(diagnosis.healthyChecks, [&](const HealthyCheck &a) { return healthyCheck(a); })},
                 {"timeline", jsonArray(diagnosis.timeline, [&](const TimelineEvent &e) { return event(e); })},
-                {"coverage", coverage(diagnosis.coverage)},
+                {"coverage", coverage(diagnosis.coverage, reportedInfo)},
                 {"appliedFixes",
                  jsonArray(investigated.fixRuns,
                            [&](const FixRunRecord &m) { return fixRunAsJson(m, m_context); })},
@@ -178,9 +195,27 @@ private:
                            {"id", cause.fixes.first().id},
                            {"nodes", nodes},
                            {"revisions", cause.fixes.first().revisions},
-                           {"tested", !isUntested(cause.fixes.first())}};
+                           {"tested", !isUntested(cause.fixes.first())},
+                           {"workaround", isWorkaround(cause.fixes.first())}};
+            if (!cause.fixes.first().changes.isEmpty()) {
+                json["fix"]["changes"] = jsonArray(cause.fixes.first().changes, briefChange);
+            }
+        }
+        if (cause.editor) {
+            json["editor"] = {{"object", briefChange(cause.editor->draft)},
+                              {"candidates", jsonArray(cause.editor->candidates, briefChange)}};
         }
         return json;
+    }
+
+    /// The text of a whole file is evidence, which the report has in its own place.
+    static Json briefChange(Change change)
+    {
+        if (change.object.kind == ObjectKind::File) {
+            change.current.clear();
+            change.value.clear();
+        }
+        return changeToJson(change);
     }
 
     static void addFault(Json &cause, const Fault &fault)
@@ -309,7 +344,7 @@ private:
         return json;
     }
 
-    Json coverage(const Coverage &coverage) const
+    Json coverage(const Coverage &coverage, const Narrative &reportedInfo) const
     {
         const auto gap = [](const CoverageGap &g) {
             Json json{{"node", g.node},
@@ -323,7 +358,11 @@ private:
                   {"nodesExamined", coverage.nodesDiagnosed},
                   {"checks", coverage.checks},
                   {"checksAnswered", coverage.checksEvaluated},
-                  {"gaps", jsonArray(coverage.gaps, gap)}};
+                  {"gaps", jsonArray(coverage.gaps, gap)},
+                  {"notChecked", reportedInfo.notChecked}};
+        if (const auto &objects = m_context.diagnosis().workloads) {
+            addObjectGaps(json, *objects);
+        }
         if (const QStringList sudoers = m_context.requiredSudoers(); !sudoers.isEmpty()) {
             json["sudoers"] = sudoers;
         }
@@ -372,7 +411,7 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     } else {
         report = limitedToDocument(std::move(report), composeDocument(context, exportDetailLevel(options)));
     }
-    insertIf(report, "notes", input.investigated.notes);
+    insertIf(report, "notes", exportedNotes(input.investigated));
     report["collectedAt"] = timePoint(reportTime(input.investigated));
     if (Json changes = preflight ? Json() : changesAsJson(context); !changes.is_null()) {
         report["changes"] = std::move(changes);

@@ -163,8 +163,12 @@ QString CaseFormatter::unavailableReason(const CoverageGap &gap) const
 {
     const Artifact *asked = m_input.investigated.artifact(gap.node, gap.probe);
     const Probe *probe = m_input.knowledge.probe(gap.probe);
-    if (asked && asked->state == ArtifactState::CommandMissing && probe && !probe->anyOf.isEmpty()) {
-        return say(QT_TRANSLATE_NOOP("report", "%1 is not installed")).arg(probe->anyOf.first());
+    if (asked && asked->state == ArtifactState::CommandMissing && probe) {
+        // The note has the programs that the node looked for, which may be those of the script itself.
+        if (const QStringList programs = asked->note.split(u' ', Qt::SkipEmptyParts) + probe->anyOf;
+            !programs.isEmpty()) {
+            return say(QT_TRANSLATE_NOOP("report", "%1 is not installed")).arg(programs.first());
+        }
     }
     const bool hasFailed =
         gap.reason == UnknownReason::Unparsable || gap.reason == UnknownReason::CommandFailed;

@@ -3,7 +3,9 @@
 #include "report/summary/clustercheck.h"
 
 #include "core/freshness.h"
+#include "core/lists.h"
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "core/vertexstate.h"
 #include "report/changes/changesummary.h"
 #include "report/summary/preflightsummary.h"
@@ -52,7 +54,8 @@ std::pair<QString, QString> checkTexts(const ClusterCheck &check, const Narrativ
                                             : phrases.say(QT_TRANSLATE_NOOP("report", "Not checked: %1"))
                                                   .arg(unchecked.join(QStringLiteral(", ")));
     if (check.health == Health::Healthy) {
-        return {phrases.say(QT_TRANSLATE_NOOP("report", "Healthy")), narrative.okStatus};
+        return {phrases.say(QT_TRANSLATE_NOOP("report", "Healthy")),
+                dotSeparated({narrative.okStatus, narrative.notChecked})};
     }
     if (check.health == Health::Unknown) {
         return {check.needsLogin          ? phrases.say(QT_TRANSLATE_NOOP("report", "Login required"))
@@ -101,7 +104,7 @@ QVector<CheckFinding> findingsOf(const ReportInput &input, const ClusterCheck &c
             }
         };
         if (!check.isComplete) {
-            add(QStringLiteral("not-checked"), {},
+            add(kNotCheckedFinding, {},
                 phrases.say(QT_TRANSLATE_NOOP("report", "Some nodes or checks returned no data")),
                 !check.hasData);
         }
@@ -139,17 +142,23 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
         QDateTime &latest = collectedAt[artifact.node];
         latest = std::max(latest, artifact.collectedAt);
     }
+    const Phrases english(QStringLiteral("en"));
+    const CaseFormatter words(input, english);
     for (NodeSnapshot &node : check.snapshot.nodes) {
         if (freshnessOf(input.investigated.node(node.id)) != Freshness::Current
             || isOutputExpired(collectedAt.value(node.id), snapshot.time)) {
             node = {node.id, node.name, Health::Unknown, {}};
             unchecked << node.name;
+            check.uncheckedNodes << node.id;
+        } else {
+            check.checkedNodes << words.nodeName(node.id);
         }
     }
     check.hasData =
         unchecked.size() < snapshot.nodes.size() && input.diagnosis.overall != Overall::NothingDiagnosed;
     for (const Node &node : skipped) {
         unchecked << node.name;
+        check.uncheckedNodes << node.id;
         if (!input.investigated.node(node.id)) {
             check.snapshot.nodes.append({node.id, node.name, Health::Unknown, {}});
         }
@@ -171,6 +180,18 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
         }
         setCheckText(check.summary, phrases, summary);
         setCheckText(check.detail, phrases, detail);
+    });
+    return check;
+}
+
+ClusterCheck damagedCheck(const QDateTime &time)
+{
+    ClusterCheck check;
+    check.snapshot.time = time;
+    forEachCheckLanguage([&](const Phrases &phrases) {
+        setCheckText(check.summary, phrases, phrases.say(QT_TRANSLATE_NOOP("report", "Damaged record")));
+        setCheckText(check.detail, phrases,
+                     phrases.say(QT_TRANSLATE_NOOP("report", "The result of this check is lost")));
     });
     return check;
 }

@@ -28,6 +28,9 @@ struct CheckFinding {
     friend bool operator==(const CheckFinding &, const CheckFinding &) = default;
 };
 
+/// The ID of the finding for missing data.
+inline constexpr QLatin1String kNotCheckedFinding("not-checked");
+
 struct ClusterCheck {
     ClusterSnapshot snapshot;
     Health health = Health::Unknown; ///< healthy only if every node was fully checked
@@ -41,6 +44,8 @@ struct ClusterCheck {
     QVector<ClusterChange> changes; ///< the first ones
     int changeCount = 0;
     QVector<CheckFinding> findings; ///< the first ones: causes, what they do not explain, and missing data
+    QStringList checkedNodes; ///< their names, as in CheckFinding::id
+    QStringList uncheckedNodes; ///< their IDs: a node that is not reached does not tell its name
 };
 
 template <>
@@ -61,11 +66,15 @@ inline constexpr auto kFields<ClusterCheck> = recordfields::all(
     fieldOf<FieldForm::IfSet>("isUnreachable", &ClusterCheck::isUnreachable),
     fieldOf("isFirst", &ClusterCheck::isFirst), fieldOf("changes", &ClusterCheck::changes),
     fieldOf("changeCount", &ClusterCheck::changeCount),
-    fieldOf<FieldForm::IfSet>("findings", &ClusterCheck::findings));
+    fieldOf<FieldForm::IfSet>("findings", &ClusterCheck::findings),
+    fieldOf<FieldForm::IfSet>("checkedNodes", &ClusterCheck::checkedNodes),
+    fieldOf<FieldForm::IfSet>("uncheckedNodes", &ClusterCheck::uncheckedNodes));
 
 /// Without changes. `skipped`: nodes of the cluster that are not part of the case.
 ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &snapshot,
                             const QVector<Node> &skipped);
+/// Takes the place of an entry that cannot be read, so that an older result does not pass for the latest.
+ClusterCheck damagedCheck(const QDateTime &time);
 QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCheck &after);
 ClusterChange describeSettingChange(const ObjectChange &change);
 /// One line per change; without changes, one line that says whether there are none or they are unknown.

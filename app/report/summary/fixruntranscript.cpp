@@ -188,27 +188,40 @@ bool hasFailed(const FixRunRecord &record)
             return false;
         }
     }
-    return std::ranges::count(record.events, JournalEvent::Failed, &FixRunEvent::what) > 0;
-}
-
-PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now)
-{
-    PredictionResults result;
-    for (const Prediction &each : predicted) {
-        const Finding *finding = findBy(now.findings, each.finding, findingKey);
-        if (!finding || finding->health == Health::Healthy
-            || finding->reason == UnknownReason::NotApplicable) {
-            result.cleared.append(each);
-        } else {
-            (isFaulty(finding->health) ? result.left : result.unchecked).append(each);
-        }
-    }
-    return result;
+    return std::ranges::contains(record.events, JournalEvent::Failed, &FixRunEvent::what);
 }
 
 Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases)
 {
     return Writer(record, now, phrases).write();
+}
+
+QString trialText(Trial trial, const Phrases &phrases)
+{
+    return phrases.say(
+        trial == Trial::MustHelp ? QT_TRANSLATE_NOOP(
+            "report", "Gordian diagnoses again after the change, and rolls it back unless it helps.")
+                                 : QT_TRANSLATE_NOOP("report",
+                                                     "Gordian diagnoses again after the change, and rolls it "
+                                                     "back if it only makes things worse."));
+}
+
+QString effectText(FixOutcome outcome, bool isKept, const Phrases &phrases)
+{
+    switch (outcome) {
+    case FixOutcome::Resolved:
+        return phrases.say(QT_TRANSLATE_NOOP("report", "The change is kept."));
+    case FixOutcome::Progress:
+        return phrases.say(
+            QT_TRANSLATE_NOOP("report", "The change has helped and is kept, but something still fails."));
+    case FixOutcome::NoEffect:
+        return phrases.say(
+            isKept ? QT_TRANSLATE_NOOP("report", "The change is kept, but no failure has cleared.")
+                   : QT_TRANSLATE_NOOP("report", "The change has not helped. Rolling back."));
+    case FixOutcome::Worse:
+        break;
+    }
+    return phrases.say(QT_TRANSLATE_NOOP("report", "Something new fails since the change. Rolling back."));
 }
 
 QString untestedNotice(const Fix &fix, const Phrases &phrases)

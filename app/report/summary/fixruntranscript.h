@@ -8,6 +8,7 @@
 #include "core/diagnosis.h"
 #include "core/fixing/fix.h"
 #include "core/fixing/fixrunrecord.h"
+#include "remedy/effect.h"
 #include "report/phrases.h"
 
 #include <utility>
@@ -44,13 +45,10 @@ QString eventText(const FixRunEvent &event, const Phrases &phrases);
 /// An error, not the user, kept the fix from being applied.
 bool hasFailed(const FixRunRecord &record);
 
-/// Which symptoms have cleared as predicted.
-struct PredictionResults {
-    QVector<Prediction> cleared;
-    QVector<Prediction> left;
-    QVector<Prediction> unchecked; ///< their checks have no result now
-};
-PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now);
+/// What happens after a fix on trial is applied.
+QString trialText(Trial trial, const Phrases &phrases);
+/// What came of it.
+QString effectText(FixOutcome outcome, bool isKept, const Phrases &phrases);
 
 /// For the preview of a fix that has no current result from the lab; otherwise empty.
 QString untestedNotice(const Fix &fix, const Phrases &phrases);

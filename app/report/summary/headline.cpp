@@ -6,9 +6,11 @@
 #include "core/text/join.h"
 #include "report/document/distributionpage.h"
 #include "report/document/networkblocks.h"
+#include "report/summary/casedamage.h"
 #include "report/summary/fixruntranscript.h"
 #include "report/summary/impactsummary.h"
 #include "report/summary/leadingsymptom.h"
+#include "report/summary/workloadsummary.h"
 
 #include <QSet>
 
@@ -45,6 +47,8 @@ private:
     {
         return say(QT_TRANSLATE_NOOP("report", "Some checks were not completed"));
     }
+    QString incomplete() const;
+    QString withNotChecked(const QString &why) const;
     QString notReached() const;
     QString unreachableReason() const;
     QString caveat() const;
@@ -87,6 +91,23 @@ bool HeadlineWriter::isOlderThan(const FixRunRecord &fixRun) const
     });
 }
 
+QString HeadlineWriter::incomplete() const
+{
+    const auto &covered = diagnosis().workloads;
+    return say(covered && !covered->arePodsRead
+                   ? QT_TRANSLATE_NOOP("report", "The diagnosis is incomplete: no pods were read")
+                   : covered && !covered->uncheckedKinds.isEmpty()
+                   ? QT_TRANSLATE_NOOP("report", "The diagnosis is incomplete: some objects were not checked")
+                   : QT_TRANSLATE_NOOP("report", "No issues found, but the diagnosis is incomplete"));
+}
+
+/// For every verdict that finds no failure.
+QString HeadlineWriter::withNotChecked(const QString &why) const
+{
+    return why.isEmpty() ? m_narrative.notChecked
+                         : why + QLatin1String(why.endsWith(u'.') ? " " : ". ") + m_narrative.notChecked;
+}
+
 QString HeadlineWriter::notReached() const
 {
     return m_narrative.unreached.size() == 1
@@ -113,7 +134,7 @@ QString HeadlineWriter::unreachableReason() const
 QString HeadlineWriter::caveat() const
 {
     const Situation situation = m_narrative.situation;
-    QStringList parts;
+    QStringList parts{damageCaveat(investigated(), m_words.phrases())};
     const bool isAlreadyStated = situation == Situation::NotReached || situation == Situation::NothingFound
         || (situation == Situation::Warnings && isMostlyUnreachable());
     if (!m_narrative.unreached.isEmpty() && !isAlreadyStated) {
@@ -130,11 +151,7 @@ QString HeadlineWriter::caveat() const
                && hasIncompleteOutput(diagnosis().coverage)) {
         parts << notCompleted();
     }
-    if (const auto &covered = diagnosis().workloads; covered && !covered->unread.isEmpty()) {
-        parts << (covered->isEmpty ? say(QT_TRANSLATE_NOOP("report", "Could not read the API objects"))
-                                   : say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1"))
-                                         .arg(m_words.list(covered->unread)));
-    }
+    parts << objectGaps(m_words);
     if (const auto &covered = diagnosis().workloads;
         covered && covered->groups.size() > covered->gradedGroups && hasOnlyObjects(investigated())) {
         parts << say(QT_TRANSLATE_NOOP("report", "%1 more workload failures are listed only under Workloads"))
@@ -178,10 +195,18 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     if (const FixRunRecord *done = lastFixRun(FixRunState::Applied); done && isOlderThan(*done)) {
         return analyze();
     }
+    // A change has a risk or is made by hand. Earlier steps only read or make a backup, and its command is
+    // not offered without them.
+    const auto change = std::ranges::find_if(
+        cause.steps, [](const ReportedStep &step) { return !step.risk.isEmpty() || step.command.isEmpty(); });
     if (!cause.fixes.isEmpty() && cause.recovery.isEmpty() && !m_words.isPasted(cause.nodes.first())) {
-        return {NextStep::Kind::FixRun,
-                say(QT_TRANSLATE_NOOP("report", "Automated fix available: %1")).arg(cause.fixes.first()),
-                {}};
+        // The repair comes before a workaround, whose title says what it is.
+        return {
+            NextStep::Kind::FixRun,
+            cause.isWorkedAround && change != cause.steps.cend()
+                ? QString(change->text + u' ' + cause.fixes.first())
+                : say(QT_TRANSLATE_NOOP("report", "Automated fix available: %1")).arg(cause.fixes.first()),
+            {}};
     }
     if (!cause.recovery.isEmpty() && !m_words.isPasted(cause.nodes.first())) {
         return {NextStep::Kind::FixRun,
@@ -190,10 +215,6 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     }
     const auto &questions = m_words.input().knowledge.questions();
     const auto confirmsCause = [&](const Question &each) { return each.confirms.contains(cause.id); };
-    // A change has a risk or is made by hand. Earlier steps only read or make a backup, and its command is
-    // not offered without them.
-    const auto change = std::ranges::find_if(
-        cause.steps, [](const ReportedStep &step) { return !step.risk.isEmpty() || step.command.isEmpty(); });
     // An excerpt may not even say which program wrote it. That is too little to start with a change.
     const bool isRiskyGuess = cause.confidence != Confidence::Confirmed
         && m_words.isPasted(cause.nodes.first()) && change == cause.steps.cbegin();
@@ -204,7 +225,9 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     }
     const bool startsReadOnly = change != cause.steps.cend() && change != cause.steps.cbegin();
     if (cause.confidence == Confidence::Confirmed && startsReadOnly) {
-        return {NextStep::Kind::Steps, cause.fixes.value(0, change->text), {}};
+        return {NextStep::Kind::Steps,
+                cause.isWorkedAround ? change->text : cause.fixes.value(0, change->text),
+                {}};
     }
     const ReportedStep &first = cause.steps.first();
     const QString then = say(QT_TRANSLATE_NOOP("report", "%1 If confirmed: %2"));
@@ -290,9 +313,10 @@ Headline HeadlineWriter::forNoCause() const
         result.why = sentenceOf(m_narrative.undetermined.first());
     } else if (m_narrative.situation == Situation::Warnings) {
         result.confidenceText = say(QT_TRANSLATE_NOOP("report", "No failures"));
-        result.why = m_narrative.unexplained.size() > 1
-            ? say(QT_TRANSLATE_NOOP("report", "other warnings: %1")).arg(m_narrative.unexplained.size() - 1)
-            : m_narrative.okStatus;
+        result.why = withNotChecked(m_narrative.unexplained.size() > 1
+                                        ? say(QT_TRANSLATE_NOOP("report", "other warnings: %1"))
+                                              .arg(m_narrative.unexplained.size() - 1)
+                                        : m_narrative.okStatus);
     } else {
         result.confidenceText = say(QT_TRANSLATE_NOOP("report", "Root cause not identified"));
         result.why = lead();
@@ -303,25 +327,26 @@ Headline HeadlineWriter::forNoCause() const
 
 Headline HeadlineWriter::forNothingFound() const
 {
+    const Coverage &coverage = diagnosis().coverage;
+    const bool isAnyDiagnosed = coverage.nodesDiagnosed > 0;
     if (!m_narrative.unreached.isEmpty()) {
-        return {Health::Degraded,
-                {},
-                say(hasIncompleteOutput(diagnosis().coverage)
-                        ? QT_TRANSLATE_NOOP("report", "%1; some checks on the other nodes were not completed")
-                        : QT_TRANSLATE_NOOP("report", "%1; no failures on the other nodes"))
-                    .arg(notReached()),
-                {},
-                unreachableReason(),
-                tryAgain()};
+        const bool areOthersComplete = !hasIncompleteOutput(coverage)
+            && coverage.nodesDiagnosed + m_narrative.unreached.size() >= coverage.nodes;
+        const QString andOthers =
+            say(areOthersComplete
+                    ? QT_TRANSLATE_NOOP("report", "%1; no failures on the other nodes")
+                    : QT_TRANSLATE_NOOP("report", "%1; some checks on the other nodes were not completed"));
+        return {
+            Health::Degraded,    {},        isAnyDiagnosed ? andOthers.arg(notReached()) : notReached(), {},
+            unreachableReason(), tryAgain()};
     }
+    const QString why = m_narrative.undetermined.isEmpty() ? m_narrative.coverage
+                                                           : sentenceOf(m_narrative.undetermined.first());
     return {Health::Unknown,
             {},
-            say(diagnosis().coverage.nodesDiagnosed == 0
-                    ? QT_TRANSLATE_NOOP("report", "No nodes could be diagnosed")
-                    : QT_TRANSLATE_NOOP("report", "No issues found, but the diagnosis is incomplete")),
+            isAnyDiagnosed ? incomplete() : say(QT_TRANSLATE_NOOP("report", "No nodes could be diagnosed")),
             {},
-            m_narrative.undetermined.isEmpty() ? m_narrative.coverage
-                                               : sentenceOf(m_narrative.undetermined.first()),
+            isAnyDiagnosed ? withNotChecked(why) : why,
             ask()};
 }
 
@@ -342,6 +367,7 @@ Headline HeadlineWriter::forHealthy() const
         result.why = say(QT_TRANSLATE_NOOP("report", "“%1” was applied on %2"))
                          .arg(m_words.in(done->title), m_words.nodeName(done->node));
     }
+    result.why = withNotChecked(result.why);
     return result;
 }
 
@@ -349,8 +375,10 @@ Headline HeadlineWriter::forHealthy() const
 Headline HeadlineWriter::forWorkloads() const
 {
     const WorkloadCoverage &covered = *diagnosis().workloads;
-    const QString what = !covered.unread.isEmpty()
-        ? say(QT_TRANSLATE_NOOP("report", "No issues found, but the diagnosis is incomplete"))
+    const QString what = !covered.arePodsRead || !objectGaps(m_words).isEmpty() || investigated().damage
+        ? incomplete()
+        : !covered.idleServices.isEmpty()
+        ? say(QT_TRANSLATE_NOOP("report", "No pod is failing, but some Services have no pods"))
         : covered.focus.isEmpty()
         ? say(QT_TRANSLATE_NOOP("report", "No failing workloads found"))
         : say(QT_TRANSLATE_NOOP("report", "No failures found in the API for %1")).arg(covered.focus);
@@ -358,9 +386,12 @@ Headline HeadlineWriter::forWorkloads() const
             {},
             what,
             {},
-            m_narrative.coverage,
+            withNotChecked(m_narrative.coverage),
             {NextStep::Kind::RunDiagnosis,
-             say(QT_TRANSLATE_NOOP("report", "If something is failing, diagnose the nodes over SSH.")),
+             say(covered.listFailures.isEmpty()
+                     ? QT_TRANSLATE_NOOP("report", "If something is failing, diagnose the nodes over SSH.")
+                     : QT_TRANSLATE_NOOP("report",
+                                         "Resolve the error and try again, or diagnose the nodes over SSH.")),
              {}}};
 }
 

@@ -21,7 +21,7 @@ QString quotedError(const CaseFormatter &words)
                 return words.in(finding.says);
             }
         }
-        if (std::ranges::count(words.input().diagnosis.findings, health, &Finding::health) > 0) {
+        if (std::ranges::contains(words.input().diagnosis.findings, health, &Finding::health)) {
             break;
         }
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary/manualsteps.h"
 
+#include "core/fixing/workaround.h"
 #include "core/text/shellquote.h"
 
 #include <QRegularExpression>
@@ -32,9 +33,17 @@ private:
     {
         return u"mkdir -p %1 && cp -an %2 %1/"_s.arg(backupOf(path).section(u'/', 0, -2), path);
     }
+    /// For a file that may not exist.
+    QString backUpIfThere(const QString &path)
+    {
+        m_undo.prepend(u"if [ -e %1 ]; then cp -a %1 %2; else rm -f %2; fi"_s.arg(backupOf(path), path));
+        return u"{ [ ! -e %1 ] || { %2; }; }"_s.arg(path, backUp(path));
+    }
     QString place(const Action &action);
     QString control(const Action &action);
     QString run(const Action &action);
+    QString edit(const Action &action);
+    QString editApiObject(const Action &action);
 
     QString m_backups;
     QStringList m_undo;
@@ -91,17 +100,53 @@ QString ShellSteps::run(const Action &action)
     if (!action.was.isEmpty() || action.command.contains(u"$KEEP")) {
         commands << u"mkdir -p "_s + m_backups;
     }
+    for (const QString &path : action.touches) {
+        commands << backUpIfThere(path);
+    }
+    if (!action.targets.isEmpty()) {
+        commands << u"TARGETS=$( %1 )"_s.arg(usable(action.targets));
+    }
     QString previous;
     if (!action.was.isEmpty()) {
         const QString file = u"%1/value%2"_s.arg(m_backups).arg(++m_notes);
         commands << u"{ [ -e %2 ] || { %1; } >%2; }"_s.arg(usable(action.was), file);
         previous = u"WAS=$(cat %1) && "_s.arg(file);
     }
-    if (!action.undo.isEmpty()) {
+    if (!action.undo.isEmpty() && action.isFollowUp) {
+        m_restarts.append(usable(action.undo));
+    } else if (!action.undo.isEmpty()) {
         m_undo.prepend(previous + usable(action.undo));
     }
     commands << (action.command.contains(u"$WAS") ? previous : QString()) + usable(action.command);
     return commands.join(u" &&\n");
+}
+
+QString ShellSteps::edit(const Action &action)
+{
+    const TextChange change = action.changes.value(0);
+    if (!action.generator.isEmpty() && change.kind == TextChange::Kind::Regenerate) {
+        return u"text=$(\n%1\n) &&\n%2 &&\nprintf '%s\\n' \"$text\" >%3"_s.arg(
+            action.generator, backUpIfThere(action.file), action.file);
+    }
+    if (change.kind == TextChange::Kind::Rewrite && change.to.count('\n') == 1) {
+        return u"%1 && printf '%s\\n' %2 >%3"_s.arg(
+            backUpIfThere(action.file), shellQuoted(QString::fromUtf8(change.to.trimmed())), action.file);
+    }
+    m_undo.prepend(u"cp -a %1 %2"_s.arg(backupOf(action.file), action.file));
+    const QString shown =
+        action.generator.isEmpty() ? QString() : u"(\n%1\n) | less &&\n"_s.arg(action.generator);
+    return shown + u"%1 && ${EDITOR:-vi} %2"_s.arg(backUp(action.file), action.file);
+}
+
+QString ShellSteps::editApiObject(const Action &action)
+{
+    QStringList names = action.apiObject.split(u'/');
+    const QString kubectl = action.command.section(u" --cache-dir"_s, 0, 0)
+        + (names.size() > 2 ? QString(u" -n "_s + names.takeFirst()) : QString());
+    const QString file = u"%1/%2.yaml"_s.arg(m_backups, names.join(u'.'));
+    m_undo.prepend(u"sed '/^  resourceVersion:/d' %1 | %2 replace -f -"_s.arg(file, kubectl));
+    return u"mkdir -p %1 && { [ -s %2 ] || %3 get %4 -o yaml >%2; } &&\n%3 edit %4"_s.arg(
+        m_backups, file, kubectl, names.join(u'/'));
 }
 
 QString ShellSteps::commandFor(const Action &action)
@@ -109,8 +154,7 @@ QString ShellSteps::commandFor(const Action &action)
     m_hasChangedUnit |= action.file.contains(u"/systemd/");
     switch (action.kind) {
     case Action::Kind::Edit:
-        m_undo.prepend(u"cp -a %1 %2"_s.arg(backupOf(action.file), action.file));
-        return u"%1 && ${EDITOR:-vi} %2"_s.arg(backUp(action.file), action.file);
+        return edit(action);
     case Action::Kind::MoveToBackup:
         m_undo.prepend(u"cp -a %1 %2"_s.arg(backupOf(action.file), action.file));
         return u"%1 && rm %2"_s.arg(backUp(action.file), action.file);
@@ -118,8 +162,9 @@ QString ShellSteps::commandFor(const Action &action)
         return place(action);
     case Action::Kind::Unit:
         return control(action);
-    case Action::Kind::Command:
     case Action::Kind::ApiEdit:
+        return editApiObject(action);
+    case Action::Kind::Command:
         break;
     }
     return run(action);
@@ -130,6 +175,7 @@ bool needsGordian(const Action &action)
 {
     static const QRegularExpression agentFunction(uR"(\b(?:g[rt]_\w+|requires|unprivileged|number) )"_s);
     return action.kind == Action::Kind::ApiEdit || action.isOnControlPlane || !action.touches.isEmpty()
+        || !action.targets.isEmpty()
         || !QStringList{action.check, action.command, action.was, action.undo}
                 .filter(agentFunction)
                 .isEmpty();
@@ -143,13 +189,22 @@ bool isSimple(const Action &action)
 /// Null if the steps of the runbook remain.
 std::optional<Fix> fixToSpellOut(const CauseVerdict &cause, const Case &investigated)
 {
-    const NodeRecord *record = investigated.node(cause.node);
-    if (cause.advertisedFixes().isEmpty() || cause.isRecoveryNext || !record
-        || record->node.via == Via::Offline) {
+    const Fix first = cause.fixes.value(0);
+    const NodeRecord *record = investigated.node(first.changes.isEmpty() ? cause.node : first.node);
+    if (cause.advertisedFixes().isEmpty() || cause.isRecoveryNext || isWorkaround(cause.fixes.first())
+        || !record || record->node.via == Via::Offline) {
         return std::nullopt;
     }
     const QVector<Fix> parts = cause.partsOf(cause.fixes.first());
     const auto own = std::ranges::find(parts, cause.node, &Fix::node);
+    if (!first.changes.isEmpty() && first.options.isEmpty()) {
+        Fix fix = own == parts.cend() ? first : *own;
+        // That is only for the automatic rollback.
+        fix.actions.removeIf([](const Action &each) {
+            return each.isFollowUp && each.kind == Action::Kind::Command && each.undo.isEmpty();
+        });
+        return fix;
+    }
     if (own == parts.cend() || parts.last().stage > 0 || own->snapshotsEtcd || !own->options.isEmpty()
         || std::ranges::any_of(own->actions, needsGordian)) {
         return std::nullopt;

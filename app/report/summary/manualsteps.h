@@ -11,8 +11,9 @@
 namespace gordian {
 
 /// The actions of the cause's first fix as commands for a root shell, followed by their undo. The runbook's
-/// own steps remain for pasted text, for a fix that cannot run without Gordian, and where they have a command
-/// for what would otherwise be an edit by hand or a long script. New texts are in the language of `phrases`.
+/// own steps remain for pasted text, for a pack's fix that cannot run without Gordian, and where they have a
+/// command for what would otherwise be an edit by hand or a long script. New texts are in the language of
+/// `phrases`.
 QVector<FixStep> manualSteps(const CauseVerdict &cause, const Case &investigated, const Phrases &phrases);
 
 inline CauseVerdict withManualSteps(CauseVerdict cause, const Case &investigated, const Phrases &phrases)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary/narrative.h"
 
+#include "core/fixing/workaround.h"
 #include "core/followup.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
@@ -12,6 +13,7 @@
 #include "report/summary/headline.h"
 #include "report/summary/manualsteps.h"
 #include "report/summary/selectedevidence.h"
+#include "report/summary/workloadsummary.h"
 
 #include <QSet>
 
@@ -33,6 +35,7 @@ public:
     }
 
     Narrative narrate();
+    QVector<ReportedCause> ungroupedCauses();
 
 private:
     const Diagnosis &diagnosis() const { return m_words.input().diagnosis; }
@@ -116,6 +119,15 @@ void Narrator::addKeyEvidence(const CauseVerdict &verdict, ReportedCause &cause)
     for (const Evidence &piece : verdict.contradicts) {
         cause.against << m_words.quote(piece);
     }
+    for (const QString &probe : verdict.decidedBy) {
+        cause.missing << QStringLiteral("%1 (%2)").arg(m_words.probeTitle(probe), probe);
+    }
+    for (const QString &reference : verdict.silences) {
+        const QString id = reference.section(u'/', 1);
+        const Signature *signature = m_words.input().knowledge.signature(id);
+        cause.silenced << QStringLiteral("%1: %2").arg(m_words.nodeName(reference.section(u'/', 0, 0)),
+                                                       signature ? m_words.in(signature->title) : id);
+    }
 }
 
 /// A cause that is only a change has both values in its sentence.
@@ -184,6 +196,7 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
     for (const Fix &fix : first.advertisedFixes()) {
         cause.fixes << m_words.in(fix.title);
     }
+    cause.isWorkedAround = isWorkaround(first.advertisedFixes().value(0));
     for (const RecoveryRule &rule : m_words.input().knowledge.recoveries()) {
         if (rule.id == first.advertisedRecovery()) {
             cause.recovery = m_words.in(rule.title);
@@ -372,7 +385,7 @@ Situation Narrator::situationOfText() const
     // Nor does the output of a suggested command clear the failure that it was run for.
     if (!m_narrative.harmless.isEmpty() && std::ranges::all_of(diagnosis().meanings, isHarmless)
         && !findBy(investigated().runs, QLatin1String(kAnsweredNote), &RunEntry::outcome)
-        && !hasUnexplainedSentence(investigated(), diagnosis())) {
+        && !hasUnexplainedSentence(investigated(), diagnosis()) && objectGaps(m_words).isEmpty()) {
         return Situation::Harmless;
     }
     return diagnosis().overall == Overall::NothingDiagnosed && diagnosis().meanings.isEmpty()
@@ -426,6 +439,7 @@ Narrative Narrator::narrate()
     addHarmless();
     addQuestions();
     addHealthySummary();
+    m_narrative.notChecked = notCheckedIn(m_words);
     addUndetermined();
     addUnreachable();
     m_narrative.situation = situation();
@@ -434,6 +448,12 @@ Narrative Narrator::narrate()
     }
     m_narrative.headline = headlineOf(m_narrative, m_words, m_diagnosisPhase);
     return m_narrative;
+}
+
+QVector<ReportedCause> Narrator::ungroupedCauses()
+{
+    findSymptoms();
+    return mapped(diagnosis().causes, [this](const CauseVerdict &each) { return causeOf({&each}); });
 }
 
 } // namespace
@@ -447,6 +467,11 @@ QString Headline::reason() const
 Narrative narrate(const ReportInput &input, const Phrases &phrases, DiagnosisPhase diagnosisPhase)
 {
     return Narrator(input, phrases, diagnosisPhase).narrate();
+}
+
+QVector<ReportedCause> ungroupedCauses(const ReportInput &input, const Phrases &phrases)
+{
+    return Narrator(input, phrases, DiagnosisPhase::Completed).ungroupedCauses();
 }
 
 } // namespace gordian

@@ -73,10 +73,13 @@ struct ReportedCause {
     QVector<Remark> follows; ///< symptoms that clear with it
     QVector<ReportedStep> steps;
     QStringList fixes; ///< titles of the automated fixes
+    bool isWorkedAround = false; ///< the first of them is a workaround
     QStringList sources; ///< URLs
     QString recovery = {}; ///< title of the guided recovery that comes before any fix; empty: none
     Fault fault = {};
     QVector<FaultRow> faultRows = {};
+    QStringList missing = {}; ///< title and ID of the probes that would decide it
+    QStringList silenced = {}; ///< node and meaning of the log lines that stop with it
 };
 
 struct NextStep {
@@ -131,6 +134,7 @@ struct Narrative {
     QStringList cleared; ///< names of the components with a healthy check on every diagnosed node
     QString okStatus; ///< "312 checks found nothing wrong"; empty: none did
     QString coverage; ///< "212 of 228 checks answered on 5 of 6 nodes"
+    QString notChecked; ///< what even a complete diagnosis leaves out; part of each verdict without a failure
     QVector<Remark> undetermined; ///< missing output that could change the verdict, by reason
     QVector<UnreachableNode> unreached;
     bool acceptsText = false; ///< built from text, so a probe's output can be added
@@ -138,5 +142,7 @@ struct Narrative {
 
 Narrative narrate(const ReportInput &input, const Phrases &phrases,
                   DiagnosisPhase diagnosisPhase = DiagnosisPhase::Completed);
+/// Not grouped across nodes: one for each cause of the diagnosis, in its order.
+QVector<ReportedCause> ungroupedCauses(const ReportInput &input, const Phrases &phrases);
 
 } // namespace gordian

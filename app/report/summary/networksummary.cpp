@@ -306,7 +306,7 @@ int relevanceOf(const ReportedTest &test)
 {
     static const QVector<Health> order{Health::Unknown, Health::Healthy, Health::Blocked, Health::Degraded,
                                        Health::Failed};
-    const bool showsDrop = std::ranges::count(test.hops, Health::Failed, &ReportedHop::health) > 0;
+    const bool showsDrop = std::ranges::contains(test.hops, Health::Failed, &ReportedHop::health);
     return 3 * int(order.indexOf(test.health)) + (test.drop.sentence.isEmpty() ? 0 : 1) + (showsDrop ? 1 : 0);
 }
 

@@ -29,6 +29,7 @@ constexpr struct {
 } kFixOutcomes[] = {
     {"resolved", Health::Healthy, QT_TRANSLATE_NOOP("report", "Resolved")},
     {"other-failures", Health::Degraded, QT_TRANSLATE_NOOP("report", "Fixed, but other failures remain")},
+    {"worked-around", Health::Degraded, QT_TRANSLATE_NOOP("report", "Worked around, not repaired")},
     {"unconfirmed", Health::Degraded, QT_TRANSLATE_NOOP("report", "Fix applied, recovery not confirmed")},
     {"not-resolved", Health::Failed, QT_TRANSLATE_NOOP("report", "Fix applied, not resolved")},
     {"rolled-back", Health::Degraded, QT_TRANSLATE_NOOP("report", "Fix rolled back")},
@@ -37,7 +38,7 @@ constexpr struct {
 
 bool hasBegunChanges(const FixRunRecord &run)
 {
-    return std::ranges::count(run.events, JournalEvent::Begin, &FixRunEvent::what) > 0;
+    return std::ranges::contains(run.events, JournalEvent::Begin, &FixRunEvent::what);
 }
 
 class PostmortemWriter {
@@ -121,7 +122,9 @@ Postmortem::Outcome PostmortemWriter::outcome() const
     if (m_current.health == Health::Failed || std::ranges::any_of(now.causes, isStatedCause)) {
         return Outcome::OtherFailures;
     }
-    return hasRelevantGaps(now.coverage) ? Outcome::Unconfirmed : Outcome::Resolved;
+    return hasRelevantGaps(now.coverage) ? Outcome::Unconfirmed
+        : m_run.isWorkaround             ? Outcome::WorkedAround
+                                         : Outcome::Resolved;
 }
 
 /// A lower bound: the logs may have been rotated since the first error.
@@ -131,7 +134,7 @@ QString PostmortemWriter::duration(Postmortem::Outcome result) const
     const Incident &incident = m_run.incident;
     const bool hasError = incident.firstErrorAt.isValid() && incident.firstErrorAt < incident.diagnosedAt;
     const QDateTime start = hasError ? incident.firstErrorAt : incident.diagnosedAt;
-    const bool hasEnded = result == Resolved || result == OtherFailures;
+    const bool hasEnded = result == Resolved || result == OtherFailures || result == WorkedAround;
     const FixRunEvent *applied = findBy(m_run.events, nameOf(FixRunState::Applied), &FixRunEvent::detail);
     const QDateTime end = (applied ? *applied : m_run.events.first()).at;
     if (end < start) {

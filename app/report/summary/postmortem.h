@@ -15,6 +15,7 @@ struct Postmortem {
     enum class Outcome {
         Resolved, ///< a later diagnosis shows neither the cause nor its symptoms, nor any other failure
         OtherFailures,
+        WorkedAround, ///< the symptoms are gone, but the fault was not repaired
         Unconfirmed, ///< applied, but data from after the fix is missing
         NotResolved,
         RolledBack,

@@ -67,7 +67,7 @@ SelectedEvidence selectEvidence(const CauseVerdict &cause, const QVector<Fact> &
         chosen.deciding << chosen.further.takeFirst();
     }
     for (const Evidence &piece : hasProof ? cause.supports : QVector<Evidence>()) {
-        if (std::ranges::count(cause.proof, piece.source, &Evidence::source) == 0) {
+        if (!std::ranges::contains(cause.proof, piece.source, &Evidence::source)) {
             chosen.further << piece;
         }
     }

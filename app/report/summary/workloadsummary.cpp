@@ -104,6 +104,9 @@ QString headlineOf(const WorkloadCoverage &covered, qsizetype failing, const Cas
         shared = group.hasCause ? std::max(shared, podsIn(group)) : shared;
     }
     const auto number = [&](qsizetype count) { return words.phrases().number(count); };
+    if (!covered.arePodsRead) {
+        return words.say(QT_TRANSLATE_NOOP("report", "No pods were read"));
+    }
     if (failing == 0) {
         return words.say(!covered.groups.isEmpty()
                              ? QT_TRANSLATE_NOOP("report", "No pod is failing, but other objects are")
@@ -115,6 +118,39 @@ QString headlineOf(const WorkloadCoverage &covered, qsizetype failing, const Cas
         : shared < 2    ? words.say(QT_TRANSLATE_NOOP("report", "%1 pods are failing")).arg(number(failing))
                         : words.say(QT_TRANSLATE_NOOP("report", "%1 pods are failing; %2 share one cause"))
                            .arg(number(failing), number(shared));
+}
+
+/// One reason of each sort, that for the pods first. A refusal names its resource after the first colon.
+QString reasonsOf(QVector<ListFailure> failures, const CaseFormatter &words)
+{
+    constexpr qsizetype kMaxReasons = 3;
+    std::ranges::stable_partition(failures, [](const ListFailure &each) { return each.resource == u"pods"; });
+    QSet<QString> sorts;
+    QStringList reasons;
+    for (const ListFailure &each : std::as_const(failures)) {
+        const QString unexpected =
+            words.say(QT_TRANSLATE_NOOP("report", "the reply was not a list of objects"));
+        const QString reason = !each.isUnexpectedReply ? each.message
+            : each.message.isEmpty()                   ? unexpected
+                                                       : u"%1: %2"_s.arg(unexpected, each.message);
+        if (const QString sort = reason.section(u": "_s, 0, 0); !sorts.contains(sort)) {
+            sorts.insert(sort);
+            reasons.append(reason);
+        }
+    }
+    return reasons.mid(0, kMaxReasons).join(u"; ");
+}
+
+QString countsOf(const QMap<QString, int> &kinds, const CaseFormatter &words)
+{
+    constexpr qsizetype kMaxKinds = 12;
+    QStringList counts = mapped(kinds.keys().mid(0, kMaxKinds), [&](const QString &kind) {
+        return u"%1 (%2)"_s.arg(kind, words.phrases().number(kinds.value(kind)));
+    });
+    if (kinds.size() > kMaxKinds) {
+        counts.append(words.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(kinds.size() - kMaxKinds));
+    }
+    return counts.join(u", ");
 }
 
 ObjectRow podRow(const kube::Object &pod)
@@ -169,15 +205,54 @@ WorkloadSummary summarizeWorkloads(const CaseFormatter &words, const Narrative &
     summary.headline = headlineOf(*covered, failing, words);
     summary.isComplete = covered->unread.isEmpty();
     summary.coverage = words.say(QT_TRANSLATE_NOOP("report", "Pods checked: %1")).arg(number(covered->pods));
-    if (!summary.isComplete) {
-        summary.coverage += u". "_s
-            + words.say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1"))
-                  .arg(words.list(covered->unread));
-    }
+    summary.coverage =
+        (QStringList{summary.coverage} + objectGaps(words) + QStringList{notCheckedIn(words)}).join(u". ");
     summary.others =
         words.say(QT_TRANSLATE_NOOP("report", "Starting: %1 · Ready or completed: %2"))
             .arg(number(covered->startingPods), number(covered->pods - covered->startingPods - failing));
     return summary;
+}
+
+QStringList objectGaps(const CaseFormatter &words)
+{
+    const std::optional<WorkloadCoverage> &covered = words.input().diagnosis.workloads;
+    QStringList gaps;
+    if (covered && !covered->unread.isEmpty()) {
+        const QString what = covered->isEmpty
+            ? words.say(QT_TRANSLATE_NOOP("report", "Could not read the API objects"))
+            : words.say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1"))
+                  .arg(words.list(covered->unread));
+        const QString why = reasonsOf(covered->listFailures, words);
+        gaps.append(why.isEmpty() ? what : u"%1 (%2)"_s.arg(what, why));
+    }
+    if (covered && !covered->uncheckedKinds.isEmpty()) {
+        gaps.append(words.say(QT_TRANSLATE_NOOP("report", "Objects that were not checked: %1"))
+                        .arg(countsOf(covered->uncheckedKinds, words)));
+    }
+    return gaps;
+}
+
+QString notCheckedIn(const CaseFormatter &words)
+{
+    const std::optional<WorkloadCoverage> &covered = words.input().diagnosis.workloads;
+    if (!covered || !covered->arePodsRead) {
+        return words.say(
+            QT_TRANSLATE_NOOP("report",
+                              "Not checked: workloads, Services, Ingresses, Gateways, custom resources, most "
+                              "other API objects, and the settings and traffic of applications"));
+    }
+    QStringList sentences{words.say(QT_TRANSLATE_NOOP(
+        "report",
+        "Not checked: Ingresses, Gateways, custom resources, and the settings and traffic of applications"))};
+    if (!covered->idleServices.isEmpty()) {
+        sentences << words.say(QT_TRANSLATE_NOOP("report", "No pods were found for these Services: %1"))
+                         .arg(words.list(covered->idleServices));
+    }
+    if (!covered->ownResolvers.isEmpty()) {
+        sentences << words.say(QT_TRANSLATE_NOOP("report", "Cluster DNS is bypassed by the dnsPolicy of %1"))
+                         .arg(words.list(covered->ownResolvers));
+    }
+    return sentences.join(u". ");
 }
 
 ObjectTables tabulateObjects(const CaseFormatter &words)

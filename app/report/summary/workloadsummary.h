@@ -60,6 +60,11 @@ struct WorkloadSummary {
 
 WorkloadSummary summarizeWorkloads(const CaseFormatter &words, const Narrative &narrative);
 
+/// The lists that failed, with their reasons, and the kinds in the input that no rule reads. Usually empty.
+QStringList objectGaps(const CaseFormatter &words);
+/// What even a complete diagnosis of this case leaves out.
+QString notCheckedIn(const CaseFormatter &words);
+
 struct ObjectRow {
     QString object; ///< "Pod shop/web-1"
     QString space;

@@ -39,7 +39,7 @@ public:
 
 signals:
     void stateChanged();
-    void checked(const QString &id); ///< and recorded
+    void checked(const QString &id); ///< the store has the result, even if it could not be saved
     void failed(const gordian::Error &error);
 
 private:

@@ -9,10 +9,12 @@
 #include "core/system.h"
 #include "core/untrustedfile.h"
 #include "inventory/inventory.h"
+#include "session/clusters/damagedcluster.h"
 #include "state/diff.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
+#include <QMutex>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QThread>
@@ -27,7 +29,7 @@ namespace {
 constexpr int kClusterFormat = 3;
 constexpr qint64 kMaxClusterFileBytes = 64 * 1024 * 1024;
 
-tl::unexpected<Error> clusterError(ErrorCode code, const char *bound, const QString &name = {})
+std::unexpected<Error> clusterError(ErrorCode code, const char *bound, const QString &name = {})
 {
     return failure(code, name, {{QStringLiteral("bound"), QLatin1String(bound)}});
 }
@@ -67,29 +69,6 @@ Json clusterToJson(const SavedCluster &cluster)
             {"history", JsonOf<QVector<ClusterCheck>>::write(cluster.history)}};
 }
 
-bool isValidClusterCheck(const ClusterCheck &check)
-{
-    const auto isHealth = [](Health health) {
-        return health >= Health::Healthy && health <= Health::Unknown;
-    };
-    return check.snapshot.time.isValid() && isHealth(check.health)
-        && std::ranges::all_of(check.snapshot.nodes, isHealth, &NodeSnapshot::health);
-}
-
-/// Format 1 kept a few settings by their labels, which cannot be compared with objects.
-Json withoutOldSettings(Json value)
-{
-    if (value.is_object() && value.contains("completeGroups")) {
-        value.erase("completeGroups");
-        value.erase("settings");
-    } else if (value.is_structured()) {
-        for (Json &each : value) {
-            each = withoutOldSettings(std::move(each));
-        }
-    }
-    return value;
-}
-
 Result<SavedCluster> clusterFromJson(const Json &json)
 {
     if (integerAt(json, "format") > kClusterFormat) {
@@ -102,20 +81,72 @@ Result<SavedCluster> clusterFromJson(const Json &json)
     cluster.lastKnown = snapshotFromJson(valueAt(json, json.contains("baseline") ? "baseline" : "lastKnown"));
     cluster.marks = JsonOf<ChangeMarks>::read(valueAt(json, "marks"));
     cluster.schedule = JsonOf<CheckSchedule>::read(valueAt(json, "schedule"));
-    cluster.history = JsonOf<QVector<ClusterCheck>>::read(valueAt(json, "history"));
+    const ClusterHistory history = historyFromJson(valueAt(json, "history"));
+    cluster.history = history.checks;
+    cluster.isDamaged = history.isDamaged;
+    const Json &schedule = valueAt(json, "schedule");
+    if (integerAt(json, "format") == kClusterFormat && !isIntactSchedule(schedule, cluster.schedule)) {
+        // Without checks, the last healthy result would be exported for good.
+        constexpr int kHourly = 60;
+        cluster.schedule.minutes =
+            valueAt(schedule, "minutes").is_number() ? cluster.schedule.minutes : kHourly;
+        cluster.isDamaged = true;
+    }
     for (const Json &node : itemsAt(json, "nodes")) {
         cluster.nodes.push_back(nodeFromJson(node).value_or(NodeRecord()).node);
     }
     if (cluster.name.isEmpty() || !ClusterStore::canSave(cluster.nodes)) {
         return failure(ErrorCode::Malformed, QStringLiteral("name, nodes"));
     }
-    // The reader replaces a mistyped value with a default, and the default of a health is "healthy".
-    if (!std::ranges::all_of(cluster.history, isValidClusterCheck)
-        || JsonOf<QVector<ClusterCheck>>::write(cluster.history)
-            != withoutOldSettings(valueAt(json, "history"))) {
-        return failure(ErrorCode::Malformed, QStringLiteral("history"));
-    }
     return cluster;
+}
+
+Result<SavedCluster> clusterFromBytes(const QByteArray &bytes)
+{
+    const auto json = parseJsonObject(bytes);
+    if (json || json.error().code != ErrorCode::Malformed) {
+        return json.and_then(clusterFromJson);
+    }
+    auto rest = clusterFromJson(intactPartsOfCluster(bytes));
+    if (!rest) {
+        return std::unexpected(json.error());
+    }
+    rest->isDamaged = true;
+    return rest;
+}
+
+/// The clusters whose files could not be written. For the whole process, because workers have their own
+/// stores.
+class UnsavedClusters {
+public:
+    /// `stored`: the contents of its file. Once they change, another write has succeeded.
+    std::optional<SavedCluster> find(const QString &path, const QByteArray &stored)
+    {
+        const QMutexLocker lock(&m_mutex);
+        m_byPath.removeIf([&](auto each) { return each.key() == path && each.value().first != stored; });
+        return m_byPath.contains(path) ? std::optional(m_byPath.value(path).second) : std::nullopt;
+    }
+    void put(const QString &path, const QByteArray &stored, const SavedCluster &cluster)
+    {
+        const QMutexLocker lock(&m_mutex);
+        m_byPath.insert(path, {stored, cluster});
+    }
+
+private:
+    QMutex m_mutex;
+    QMap<QString, std::pair<QByteArray, SavedCluster>> m_byPath;
+};
+
+UnsavedClusters &unsavedClusters()
+{
+    static UnsavedClusters all;
+    return all;
+}
+
+/// Matches the names that keepBeside() gives.
+QString keptClusterFiles(const QString &id)
+{
+    return id + QStringLiteral(".kept-*.json");
 }
 
 /// This file is read whenever the clusters are listed. The rest is in the SnapshotStore.
@@ -158,7 +189,7 @@ void SavedCluster::addCheck(ClusterCheck check, const std::function<bool(const O
         if (QDateTime &expiry = check.snapshot.certificateExpiry; !check.isComplete
             && lastKnown.certificateExpiry.isValid()
             && (!expiry.isValid() || lastKnown.certificateExpiry < expiry)
-            && std::ranges::count(check.snapshot.nodes, Health::Unknown, &NodeSnapshot::health) > 0) {
+            && std::ranges::contains(check.snapshot.nodes, Health::Unknown, &NodeSnapshot::health)) {
             expiry = lastKnown.certificateExpiry;
             check.snapshot.certificateName = lastKnown.certificateName;
         }
@@ -169,7 +200,10 @@ void SavedCluster::addCheck(ClusterCheck check, const std::function<bool(const O
     }
     check.snapshot.objects.clear();
     if (!history.isEmpty()) {
-        history.first().findings.clear(); // only the current ones are reported
+        // Only the latest check is reported.
+        history.first().findings.clear();
+        history.first().checkedNodes.clear();
+        history.first().uncheckedNodes.clear();
     }
     history.prepend(check);
     history = history.mid(0, kMaxClusterHistory);
@@ -204,10 +238,18 @@ ClusterList ClusterStore::list() const
     ClusterList all;
     const QFileInfoList files = QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files);
     for (const QFileInfo &file : files) {
-        if (const auto cluster = read(file.completeBaseName())) {
-            all.clusters << *cluster;
-        } else {
-            all.unreadable << cluster.error();
+        if (QDir::match(keptClusterFiles(QStringLiteral("*")), file.fileName())) {
+            continue;
+        }
+        const QString id = file.completeBaseName();
+        const auto cluster = read(id);
+        if (!cluster) {
+            all.unreadable.append({id, nameOfUnreadable(id), cluster.error()});
+            continue;
+        }
+        all.clusters << *cluster;
+        if (cluster->isDamaged) {
+            all.warnings << clusterError(ErrorCode::Malformed, "cluster-damaged", cluster->name).error();
         }
     }
     std::ranges::sort(all.clusters, [](const SavedCluster &one, const SavedCluster &other) {
@@ -217,13 +259,33 @@ ClusterList ClusterStore::list() const
     return all;
 }
 
-Result<SavedCluster> ClusterStore::read(const QString &id) const
+QString ClusterStore::nameFile(const QString &id) const
+{
+    return QStringLiteral("%1/%2.name").arg(m_directory, id);
+}
+
+QString ClusterStore::nameOfUnreadable(const QString &id) const
+{
+    QFile file(nameFile(id));
+    QString name = nameInClusterFile(bytesOf(id).value_or(QByteArray()));
+    if (name.isEmpty() && openForReading(file)) {
+        name = QString::fromUtf8(file.readAll());
+    }
+    return name.isEmpty() ? id : name;
+}
+
+Result<QByteArray> ClusterStore::bytesOf(const QString &id) const
 {
     QFile file(pathOf(id));
-    auto cluster = openForReading(file)
-                       .and_then([&] { return readAtMost(file, kMaxClusterFileBytes); })
-                       .and_then(parseJsonObject)
-                       .and_then(clusterFromJson);
+    return openForReading(file).and_then([&] { return readAtMost(file, kMaxClusterFileBytes); });
+}
+
+Result<SavedCluster> ClusterStore::read(const QString &id) const
+{
+    auto cluster = bytesOf(id).and_then([&](const QByteArray &bytes) {
+        const auto unsaved = unsavedClusters().find(pathOf(id), bytes);
+        return unsaved ? *unsaved : clusterFromBytes(bytes);
+    });
     if (cluster) {
         cluster->id = id;
     } else {
@@ -240,9 +302,13 @@ Result<SavedCluster> ClusterStore::find(const QString &name) const
         found != all.clusters.cend()) {
         return *found;
     }
-    // It may be the one that cannot be read.
-    return all.unreadable.isEmpty() ? clusterError(ErrorCode::FileNotFound, "cluster-missing", name)
-                                    : tl::unexpected(all.unreadable.first());
+    // It may be one whose name is lost.
+    const auto unreadable = std::ranges::find_if(all.unreadable, [&](const UnreadableCluster &each) {
+        return each.name == name || each.name == each.id;
+    });
+    return unreadable == all.unreadable.cend()
+        ? clusterError(ErrorCode::FileNotFound, "cluster-missing", name)
+        : std::unexpected(unreadable->error);
 }
 
 Result<void> ClusterStore::checkNewName(const QString &name) const
@@ -259,9 +325,8 @@ Result<SavedCluster> ClusterStore::add(const QString &name, const QVector<Node> 
 {
     SavedCluster cluster{QUuid::createUuid().toString(QUuid::Id128), name, nodes, privileges, {}, {}};
     assignIds(cluster.nodes, {});
-    return whileLocked([&] { return checkNewName(name).and_then([&] { return write(cluster); }); }).map([&] {
-        return cluster;
-    });
+    return whileLocked([&] { return checkNewName(name).and_then([&] { return write(cluster); }); })
+        .transform([&] { return cluster; });
 }
 
 Result<SavedCluster> ClusterStore::update(const QString &id,
@@ -271,11 +336,56 @@ Result<SavedCluster> ClusterStore::update(const QString &id,
     const auto rewrite = [&](const SavedCluster &stored) {
         cluster = stored;
         change(cluster);
-        return (cluster.name == stored.name ? Result<void>() : checkNewName(cluster.name)).and_then([&] {
-            return write(cluster);
-        });
+        return (cluster.name == stored.name ? Result<void>() : checkNewName(cluster.name))
+            .and_then([&] { return stored.isDamaged ? keepBeside(pathOf(id)) : QString(); })
+            .and_then([&](const QString &kept) {
+                return write(cluster).transform_error([&](const Error &error) {
+                    if (!kept.isEmpty()) {
+                        QFile::remove(kept); // or each attempt would add one
+                    }
+                    return error;
+                });
+            });
     };
-    return whileLocked([&] { return read(id).and_then(rewrite); }).map([&] { return cluster; });
+    return whileLocked([&] { return read(id).and_then(rewrite); }).transform([&] {
+        cluster.isDamaged = cluster.isUnsaved = false;
+        return cluster;
+    });
+}
+
+Result<SavedCluster> ClusterStore::record(const QString &id,
+                                          const std::function<void(SavedCluster &)> &change)
+{
+    std::optional<SavedCluster> result;
+    const auto updated = update(id, [&](SavedCluster &cluster) {
+        change(cluster);
+        result = cluster;
+    });
+    const auto stored = updated ? Result<QByteArray>() : bytesOf(id);
+    if (updated || !stored) {
+        return updated;
+    }
+    if (auto cluster = read(id); !result && cluster) { // the lock was not to be had
+        change(*cluster);
+        result = *cluster;
+    }
+    if (result) {
+        result->isUnsaved = true;
+        unsavedClusters().put(pathOf(id), *stored, *result);
+        emit changed();
+    }
+    return updated;
+}
+
+Result<void> ClusterStore::removeByName(const QString &name)
+{
+    const ClusterList all = list();
+    const auto unreadable = std::ranges::find_if(
+        all.unreadable, [&](const UnreadableCluster &each) { return each.name == name || each.id == name; });
+    // If both exist, the readable one is likely to be its replacement.
+    return unreadable != all.unreadable.cend()
+        ? remove(unreadable->id)
+        : find(name).and_then([&](const SavedCluster &cluster) { return remove(cluster.id); });
 }
 
 Result<void> ClusterStore::remove(const QString &id)
@@ -283,6 +393,10 @@ Result<void> ClusterStore::remove(const QString &id)
     return whileLocked([&] {
         QFile file(pathOf(id));
         QFile::remove(webhookFile(id));
+        QFile::remove(nameFile(id));
+        for (const QFileInfo &kept : QDir(m_directory).entryInfoList({keptClusterFiles(id)}, QDir::Files)) {
+            QFile::remove(kept.filePath());
+        }
         return snapshots(id).removeAll() && (!file.exists() || file.remove())
             ? Result<void>()
             : failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), pathOf(id)}});
@@ -325,9 +439,12 @@ Result<void> ClusterStore::write(const SavedCluster &cluster) const
     }
     const QByteArray bytes = compactJson(clusterToJson(cluster));
     if (bytes.size() > kMaxClusterFileBytes) { // it could not be read again
-        return tl::unexpected(tooLarge(pathOf(cluster.id), QStringLiteral("bytes"), kMaxClusterFileBytes));
+        return std::unexpected(tooLarge(pathOf(cluster.id), QStringLiteral("bytes"), kMaxClusterFileBytes));
     }
-    return writeFile(pathOf(cluster.id), bytes, OverwritePolicy::Anything);
+    // Alerts and commands know a cluster by its name, so that must outlast damage to its file.
+    return writeFile(pathOf(cluster.id), bytes, OverwritePolicy::Anything).transform([&] {
+        std::ignore = writeFile(nameFile(cluster.id), cluster.name.toUtf8(), OverwritePolicy::Anything);
+    });
 }
 
 } // namespace gordian

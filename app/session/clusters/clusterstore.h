@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Saved clusters, shared by the GUI and the CLI: one private file each, without secrets (ADR 27). Nothing is
-// cached, so other processes may use the directory too. Owned by main(); lives on its thread.
+// Saved clusters, shared by the GUI and the CLI: one private file each, without secrets (ADR 27). Nothing
+// that was written is cached, so other processes may use the directory too. Owned by main(); lives on its
+// thread.
 
 #include "session/clusters/snapshotstore.h"
 #include "transport/transport.h"
@@ -56,15 +57,24 @@ struct SavedCluster {
     QVector<ClusterCheck> history; ///< newest first, without settings
     ChangeMarks marks = {};
     CheckSchedule schedule = {};
+    bool isDamaged = false; ///< parts of its file could not be read; the next write keeps a copy of it
+    bool isUnsaved = false; ///< it has results that only this process knows
 
     /// Compares `check` with the last known values, adds it to the history and updates them. `isRoutine`
     /// tells the changes that the history leaves out.
     void addCheck(ClusterCheck check, const std::function<bool(const ObjectChange &)> &isRoutine = {});
 };
 
+struct UnreadableCluster {
+    QString id;
+    QString name; ///< the ID, if the name is lost too
+    Error error;
+};
+
 struct ClusterList {
     QVector<SavedCluster> clusters; ///< worst first, then by name
-    QVector<Error> unreadable; ///< these files are left untouched
+    QVector<UnreadableCluster> unreadable; ///< these files are left untouched
+    QVector<Error> warnings; ///< one for each of `clusters` that is damaged
 };
 
 class ClusterStore : public QObject {
@@ -84,7 +94,11 @@ public:
     Result<SavedCluster> add(const QString &name, const QVector<Node> &nodes, ShellPrivileges privileges);
     /// Rereads, changes and writes it under the lock, so that no other process's change is lost.
     Result<SavedCluster> update(const QString &id, const std::function<void(SavedCluster &)> &change);
+    /// update() for the results of checks, which must be reported even if the disk is full. After an error,
+    /// every store of this process still reads the changed cluster, until its file is written again.
+    Result<SavedCluster> record(const QString &id, const std::function<void(SavedCluster &)> &change);
     Result<void> remove(const QString &id);
+    Result<void> removeByName(const QString &name); ///< also one that cannot be read
     SnapshotStore snapshots(const QString &id) const;
     QString webhookFile(const QString &id) const
     {
@@ -96,6 +110,9 @@ signals:
 
 private:
     QString pathOf(const QString &id) const;
+    QString nameFile(const QString &id) const;
+    Result<QByteArray> bytesOf(const QString &id) const;
+    QString nameOfUnreadable(const QString &id) const;
     Result<void> whileLocked(const std::function<Result<void>()> &work);
     Result<void> checkNewName(const QString &name) const;
     Result<void> write(const SavedCluster &cluster) const;

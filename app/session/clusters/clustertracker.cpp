@@ -8,7 +8,7 @@
 #include "session/clusters/schedule.h"
 #include "session/fixing/sametarget.h"
 #include "session/investigation.h"
-#include "state/references.h"
+#include "state/diff.h"
 
 #include <algorithm>
 
@@ -97,7 +97,7 @@ Result<void> ClusterTracker::compareWith(const QDateTime &check)
     m_isBaselineChosen = read && check.isValid();
     const ClusterSnapshot snapshot = read.value_or(ClusterSnapshot());
     m_investigation.setBaseline({snapshot, snapshot.time.isValid() && !check.isValid(), m_cluster.marks});
-    return read.map([](const ClusterSnapshot &) {});
+    return read.transform([](const ClusterSnapshot &) {});
 }
 
 void ClusterTracker::compareWith(const ClusterSnapshot &snapshot)
@@ -161,7 +161,7 @@ Result<void> ClusterTracker::save(const QString &name, ShellPrivileges privilege
     const bool isNew = m_cluster.id.isEmpty() || name != m_cluster.name;
     const auto saved =
         isNew ? m_store.add(name, caseNodes(), privileges) : m_store.update(m_cluster.id, replaceNodes);
-    return saved.map([&](const SavedCluster &cluster) {
+    return saved.transform([&](const SavedCluster &cluster) {
         // The recorded result was for other nodes.
         m_isUnrecorded = m_isUnrecorded || m_lastCheck.has_value();
         follow(cluster);
@@ -169,37 +169,15 @@ Result<void> ClusterTracker::save(const QString &name, ShellPrivileges privilege
     });
 }
 
-/// A cluster that looks healthy right after a change may only not have failed yet.
 Result<void> ClusterTracker::keepSnapshot(const ClusterCheck &check, SavedCluster &cluster) const
 {
-    constexpr int kSettlingSeconds = 5 * 60;
-    const SnapshotStore snapshots = m_store.snapshots(cluster.id);
-    const ClusterSnapshot baseline = snapshots.baseline().value_or(ClusterSnapshot());
-    const Case &checked = m_investigation.currentCase();
-    const auto isRecent = [&](const QDateTime &time) {
-        return time.isValid() && time.secsTo(check.snapshot.time) < kSettlingSeconds;
-    };
-    const auto isRecentFix = [&](const FixRunRecord &run) {
-        return !run.events.isEmpty() && isRecent(run.events.last().at);
-    };
-    // The changes of this case must be those since the stored baseline.
-    const bool isComparable = !baseline.time.isValid() || checked.baseline.snapshot.time == baseline.time;
-    if (!isComparable || !becomesBaseline(check, baseline)
-        || std::ranges::any_of(checked.fixRuns, isRecentFix)) {
-        return check.hasData ? snapshots.addCheck(check.snapshot) : Result<void>();
-    }
-    QVector<AssessedChange> pending = m_investigation.diagnosis().stateChanges.all;
-    pending.removeIf([&](const AssessedChange &each) {
-        const bool isUnread =
-            each.tookEffect.isValid() && (each.tookEffect < baseline.time || each.tookEffect < each.modified);
-        return each.reference != ChangeReference::Baseline
-            || !(each.relevance == Relevance::Pending || isUnread || isRecent(each.modified)
-                 || isRecent(each.tookEffect));
-    });
-    cluster.marks.ruledOut.clear();
-    return snapshots.addCheck(check.snapshot).and_then([&] {
-        return snapshots.setBaseline(advancedBaseline(baseline, check.snapshot, pending));
-    });
+    return m_store.snapshots(cluster.id)
+        .keep(check, m_investigation.currentCase(), m_investigation.diagnosis().stateChanges)
+        .transform([&](bool isBaseline) {
+            if (isBaseline) {
+                cluster.marks.ruledOut.clear();
+            }
+        });
 }
 
 void ClusterTracker::recordIfComplete()
@@ -227,12 +205,19 @@ void ClusterTracker::recordIfComplete()
     if (!check.hasData || !check.snapshot.time.isValid()) {
         check.snapshot.time = QDateTime::currentDateTimeUtc();
     }
+    addToHistory(check);
+}
+
+void ClusterTracker::addToHistory(const ClusterCheck &check)
+{
     const auto isRoutine = [&](const ObjectChange &change) {
-        const StateItem *item = findBy(input.knowledge.state(), change.item, &StateItem::id);
+        const StateItem *item = findBy(m_investigation.knowledge().state(), change.item, &StateItem::id);
         return item && describesChange(item->routine, change);
     };
     Result<void> kept;
-    const auto recorded = m_store.update(m_cluster.id, [&](SavedCluster &cluster) {
+    bool wasUnsaved = false;
+    const auto recorded = m_store.record(m_cluster.id, [&](SavedCluster &cluster) {
+        wasUnsaved = cluster.isUnsaved;
         kept = keepSnapshot(check, cluster);
         const ClusterSnapshot previous = cluster.lastKnown;
         const bool followsOwnCheck = m_lastCheck && !cluster.history.isEmpty()
@@ -243,12 +228,15 @@ void ClusterTracker::recordIfComplete()
             const ClusterCheck repeated = cluster.history.takeFirst();
             cluster.history.first().snapshot = repeated.snapshot;
             cluster.history.first().findings = repeated.findings;
+            cluster.history.first().checkedNodes = repeated.checkedNodes;
+            cluster.history.first().uncheckedNodes = repeated.uncheckedNodes;
         } else {
             m_previousState = previous;
         }
+        m_lastCheck = cluster.history.first();
     });
-    if (recorded) {
-        m_lastCheck = recorded->history.first();
+    if (!recorded && !wasUnsaved) {
+        std::ignore = m_store.record(m_cluster.id, forgetReportedOutages);
     }
     if (!recorded || !kept) {
         emit failed(recorded ? kept.error() : recorded.error());

@@ -45,6 +45,7 @@ private:
     QVector<Node> caseNodes() const;
     QVector<Node> skippedNodes() const;
     void recordIfComplete();
+    void addToHistory(const ClusterCheck &check);
     Result<void> keepSnapshot(const ClusterCheck &check, SavedCluster &cluster) const;
     void reload();
 

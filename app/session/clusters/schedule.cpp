@@ -30,11 +30,26 @@ qint64 secondsOverdue(const SavedCluster &cluster, const QDateTime &now)
     return std::max(due, std::min(now, cluster.schedule.since)).secsTo(now);
 }
 
-/// A warning that has become an outage is new again.
-QString markOf(Channel channel, bool isOutage, const QString &id)
+constexpr std::array kChannels{Channel::Desktop, Channel::Terminal, Channel::Webhook};
+
+/// A finding is new unless all of these are known. So is a warning that has become an outage, and missing
+/// data that has spread to another node.
+QStringList marksOf(Channel channel, const CheckFinding &finding, const ClusterCheck &check)
 {
-    constexpr std::array kChannels{"desktop ", "terminal ", "webhook "};
-    return QLatin1String(kChannels.at(std::size_t(channel))) + (isOutage ? u"outage "_s : u"warning "_s) + id;
+    constexpr std::array kNames{"desktop", "terminal", "webhook"};
+    QStringList ids{finding.id};
+    if (finding.id == kNotCheckedFinding) {
+        ids += mapped(check.uncheckedNodes,
+                      [&](const QString &node) { return QString(finding.id + u':' + node); });
+    }
+    QStringList marks;
+    for (const QString &id : std::as_const(ids)) {
+        marks << u"%1 warning %2"_s.arg(QLatin1String(kNames.at(std::size_t(channel))), id);
+        if (finding.isOutage) {
+            marks << u"%1 outage %2"_s.arg(QLatin1String(kNames.at(std::size_t(channel))), id);
+        }
+    }
+    return marks;
 }
 
 } // namespace
@@ -81,10 +96,12 @@ const Silence *silenceOf(const SavedCluster &cluster, const CheckFinding &findin
 
 QVector<CheckFinding> newFindings(const SavedCluster &cluster, Channel channel, const QDateTime &now)
 {
-    QVector<CheckFinding> found = cluster.history.value(0).findings;
+    const ClusterCheck check = cluster.history.value(0);
+    const auto isKnown = [&](const QString &mark) { return cluster.schedule.notified.contains(mark); };
+    QVector<CheckFinding> found = check.findings;
     found.removeIf([&](const CheckFinding &each) {
-        return cluster.schedule.notified.contains(markOf(channel, each.isOutage, each.id))
-            || silenceOf(cluster, each, now) || (cluster.schedule.reportsOnlyOutages && !each.isOutage);
+        return std::ranges::all_of(marksOf(channel, each, check), isKnown) || silenceOf(cluster, each, now)
+            || (cluster.schedule.reportsOnlyOutages && !each.isOutage);
     });
     return found;
 }
@@ -94,7 +111,7 @@ void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFin
 {
     QStringList &notified = cluster.schedule.notified;
     for (const CheckFinding &each : reported) {
-        notified << markOf(channel, false, each.id) << markOf(channel, each.isOutage, each.id);
+        notified << marksOf(channel, each, cluster.history.value(0));
     }
     notified.removeDuplicates();
     cluster.schedule.silences.removeIf([&](const Silence &each) { return each.until <= now; });
@@ -106,18 +123,40 @@ Result<void> reportNewFindings(ClusterStore &store, const SavedCluster &cluster,
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QVector<CheckFinding> found = newFindings(cluster, channel, now);
     const auto mark = [&](SavedCluster &stored) { markReported(stored, channel, found, now); };
-    return found.isEmpty() ? Result<void>()
-                           : deliver(found)
-                                 .and_then([&] { return store.update(cluster.id, mark); })
-                                 .map([](const SavedCluster &) {});
+    if (found.isEmpty()) {
+        return {};
+    }
+    return deliver(found).and_then([&] {
+        const auto marked = store.record(cluster.id, mark);
+        // For a check that is not saved, the user has been told why.
+        return marked || cluster.isUnsaved ? Result<void>() : std::unexpected(marked.error());
+    });
 }
 
 void forgetResolvedFindings(SavedCluster &cluster)
 {
     const ClusterCheck check = cluster.history.value(0);
-    cluster.schedule.notified.removeIf([&](const QString &mark) {
-        return check.isComplete && !findBy(check.findings, mark.section(u' ', 2), &CheckFinding::id);
-    });
+    QStringList current;
+    for (const CheckFinding &finding : check.findings) {
+        for (const Channel channel : kChannels) {
+            current << marksOf(channel, finding, check);
+        }
+    }
+    // A gap within a node that was checked does not count: a repeated notification is better than none.
+    const auto wasLookedFor = [&](const QString &mark) {
+        const auto isItsNode = [&](const QString &node) { return mark.endsWith(QString(u'@' + node)); };
+        const bool hasNode = mark.contains(u'@') && !mark.section(u' ', 2).startsWith(kNotCheckedFinding);
+        return check.isComplete
+            || (hasNode ? std::ranges::any_of(check.checkedNodes, isItsNode) : check.hasData);
+    };
+    cluster.schedule.notified.removeIf(
+        [&](const QString &mark) { return !current.contains(mark) && wasLookedFor(mark); });
+}
+
+void forgetReportedOutages(SavedCluster &cluster)
+{
+    cluster.schedule.notified.removeIf(
+        [](const QString &mark) { return mark.section(u' ', 1, 1) == u"outage"; });
 }
 
 QByteArray prometheusText(const QVector<SavedCluster> &clusters, const QDateTime &now)

@@ -37,8 +37,10 @@ void markReported(SavedCluster &cluster, Channel channel, const QVector<CheckFin
 /// the thread of `store`.
 Result<void> reportNewFindings(ClusterStore &store, const SavedCluster &cluster, Channel channel,
                                const std::function<Result<void>(const QVector<CheckFinding> &)> &deliver);
-/// Those that the latest check, if it is complete, no longer has. They are new if they come back.
+/// Those that the latest check no longer has, although it checked their node. They are new if they come back.
 void forgetResolvedFindings(SavedCluster &cluster);
+/// For a cluster whose checks cannot be saved: its file may not know that an outage had ended.
+void forgetReportedOutages(SavedCluster &cluster);
 
 /// For the textfile collector of the node exporter. It has only the names of the clusters, and numbers.
 /// https://prometheus.io/docs/instrumenting/exposition_formats/

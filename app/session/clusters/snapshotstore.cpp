@@ -9,6 +9,7 @@
 #include "core/lists.h"
 #include "core/untrustedfile.h"
 #include "core/utc.h"
+#include "state/references.h"
 
 #include <QDir>
 
@@ -22,6 +23,19 @@ namespace {
 
 constexpr int kSnapshotFormat = 1;
 constexpr qint64 kMaxSnapshotBytes = 128 * 1024 * 1024;
+
+/// Whether a healthy check at that time has tested the change.
+bool isInEffect(const AssessedChange &change, const QDateTime &check)
+{
+    if (change.hasPassedCheck) {
+        return true;
+    }
+    if (change.relevance == Relevance::Pending) {
+        return false;
+    }
+    return change.tookEffect.isValid() ? !change.modified.isValid() || change.modified <= change.tookEffect
+                                       : !isSettling(change.modified, check);
+}
 
 } // namespace
 
@@ -48,7 +62,7 @@ Result<ClusterSnapshot> SnapshotStore::ofCheck(const QDateTime &time) const
     const ClusterSnapshot snapshot = snapshotFromJson(valueAt(json, "snapshot"));
     if (integerAt(json, "format") != kSnapshotFormat || textAt(json, "cluster") != m_cluster
         || !snapshot.time.isValid()) {
-        return failure(ErrorCode::Malformed, file.fileName(), {{u"bound"_s, u"baseline-unusable"_s}});
+        return failure(ErrorCode::Malformed, pathOf(time), {{u"bound"_s, u"baseline-unusable"_s}});
     }
     return snapshot;
 }
@@ -84,6 +98,39 @@ Result<void> SnapshotStore::addCheck(const ClusterSnapshot &snapshot) const
 Result<void> SnapshotStore::setBaseline(const ClusterSnapshot &snapshot) const
 {
     return write(pathOf({}), snapshot);
+}
+
+Result<bool> SnapshotStore::keep(const ClusterCheck &check, const Case &checked,
+                                 const ChangeAssessment &changes) const
+{
+    const ClusterSnapshot earlier = baseline().value_or(ClusterSnapshot());
+    const QDateTime &now = check.snapshot.time;
+    const Result<void> added = check.hasData ? addCheck(check.snapshot) : Result<void>();
+    // The changes of this case must be those since the stored baseline.
+    const bool isComparable = !earlier.time.isValid() || checked.baseline.snapshot.time == earlier.time;
+    const bool followsFix = std::ranges::any_of(checked.fixRuns, [&](const FixRunRecord &run) {
+        return !run.events.isEmpty() && isSettling(run.events.last().at, now);
+    });
+    if (!added || !isComparable || !becomesBaseline(check, earlier)
+        || (followsFix && !earlier.time.isValid())) {
+        return added.transform([] { return false; });
+    }
+    QVector<AssessedChange> held;
+    QStringList passed;
+    for (const AssessedChange &each : changes.all) {
+        if (each.reference != ChangeReference::Baseline) {
+            continue;
+        }
+        const bool isTested = isInEffect(each, now);
+        if (!isTested || isSettling(each.modified, now) || isSettling(each.tookEffect, now)) {
+            held << each;
+        }
+        // Also one that has settled, since its file may be held back for another change.
+        passed += isTested ? QStringList{each.id} : QStringList();
+    }
+    ClusterSnapshot next = followsFix ? earlier : advancedBaseline(earlier, check.snapshot, held);
+    next.passedChanges = followsFix || !held.isEmpty() ? passed : QStringList();
+    return setBaseline(next).transform([&] { return !followsFix; });
 }
 
 bool SnapshotStore::removeAll() const

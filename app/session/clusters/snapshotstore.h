@@ -30,6 +30,8 @@ public:
     /// Also removes the oldest ones.
     Result<void> addCheck(const ClusterSnapshot &snapshot) const;
     Result<void> setBaseline(const ClusterSnapshot &snapshot) const;
+    /// Adds the check of `checked`, and moves the baseline forward if it is healthy. Returns whether it did.
+    Result<bool> keep(const ClusterCheck &check, const Case &checked, const ChangeAssessment &changes) const;
     bool removeAll() const;
 
 private:

@@ -106,7 +106,7 @@ Result<void> saveSchedule(ClusterStore &store, const QString &id, const CheckSch
     };
     return (wanted.usesWebhook ? parseWebhookUrl(webhookUrl).and_then(writeUrl) : Result<void>())
         .and_then([&] { return store.update(id, change); })
-        .map([&](const SavedCluster &stored) {
+        .transform([&](const SavedCluster &stored) {
             if (!stored.schedule.usesWebhook) {
                 QFile::remove(file);
             }

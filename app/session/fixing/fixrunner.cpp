@@ -15,15 +15,14 @@
 #include "fix/recoveryplanner.h"
 #include "fix/transcript.h"
 #include "report/summary/incident.h"
+#include "session/fixing/fixsession.h"
 #include "session/fixing/plandraft.h"
 #include "session/fixing/preconditioncheck.h"
-#include "session/fixing/reverttrial.h"
 #include "session/fixing/sametarget.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 namespace gordian {
 
@@ -36,10 +35,14 @@ QStringList nodeIdsOf(const Plan &plan)
     return ids;
 }
 
-/// In the order in which they first occur.
+/// In the order in which they first occur, and then those that are only read.
 QStringList nodeIdsOf(const QVector<Plan> &parts)
 {
     QStringList ids = mapped(parts, [](const Plan &part) { return part.node.id; });
+    for (const Plan &part : parts) {
+        ids += mapped(part.fix.actions, &Action::sourceNode);
+    }
+    ids.removeAll(QString());
     ids.removeDuplicates();
     return ids;
 }
@@ -54,6 +57,13 @@ std::optional<FixRunner::Way> directionOf(const FixRun &fixRun, FixRunner::Way w
     }
     const bool isNotApplied = fixRun.state == FixRunState::RolledBack || fixRun.state == FixRunState::Planned;
     return isNotApplied || fixRun.isPastRollback() ? std::nullopt : std::optional(FixRunner::Way::Undo);
+}
+
+/// Only the nodes can tell a crash from a cut that lost the start of a rollback.
+bool mayHaveWork(const FixRun &fixRun, FixRunner::Way wanted)
+{
+    return directionOf(fixRun, wanted) || fixRun.isDamaged()
+        || (fixRun.endsTorn && fixRun.state == FixRunState::Applied);
 }
 
 } // namespace
@@ -103,16 +113,6 @@ std::optional<FixRun> FixRunner::knownRun(const QString &id) const
     const auto known =
         std::find_if(all.cbegin(), all.cend(), [&](const FixRun &fixRun) { return fixRun.plan.id == id; });
     return known == all.cend() ? std::nullopt : std::optional(*known);
-}
-
-std::optional<Error> FixRunner::unreadable(const QString &id) const
-{
-    static const QRegularExpression name(QStringLiteral("\\A[0-9A-Za-z-]+\\z"));
-    if (!name.match(id).hasMatch()) {
-        return std::nullopt;
-    }
-    const auto known = fixRunOf(m_journals, id);
-    return known || known.error().code != ErrorCode::Malformed ? std::nullopt : std::optional(known.error());
 }
 
 void FixRunner::open(const QStringList &nodes)
@@ -173,13 +173,15 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix, const La
         const auto complete =
             m_investigation.checkEvidenceIsFresh(part.node).and_then([&] { return answered(part, answers); });
         if (!complete) {
-            return tl::unexpected<Error>(complete.error());
+            return std::unexpected<Error>(complete.error());
         }
         parts.append(draftOf(cause, *complete, *record, m_investigation.diagnosis()));
     }
     Plan &first = parts.first();
     for (const Fix &part : cause.partsOf(fix)) {
         (first.fix.reverts += part.reverts).removeDuplicates();
+        first.fix.changes +=
+            part.node == fix.node && part.stage == fix.stage ? QVector<Change>() : part.changes;
     }
     first.secret = secretAnswer(fix.options, answers);
     predictOutcome(first, findingsClearedBy(fix, cause, m_investigation.diagnosis().causes),
@@ -207,6 +209,11 @@ void FixRunner::planPart(QVector<Plan> parts, qsizetype index)
     }
     NodeShell &shell = *m_shells.at(nodeIdsOf(parts).indexOf(parts.at(index).node.id));
     auto *planner = new Planner(shell, parts.at(index), m_planner.get());
+    QHash<QString, NodeShell *> shells;
+    for (const auto &[node, each] : std::views::zip(nodeIdsOf(parts), m_shells)) {
+        shells.insert(node, each);
+    }
+    planner->setOtherShells(shells);
     connect(planner, &Planner::planned, this,
             [this, parts, index, owner = m_planner.get()](const Plan &planned) mutable {
                 if (owner != m_planner.get()) {
@@ -302,6 +309,9 @@ std::optional<Refusal> FixRunner::otherNodeRefusal(const QVector<Node> &nodes) c
         return std::nullopt;
     }
     const Node &other = waiting->plan.node;
+    if (waiting->isPlanLost) {
+        return Refusal{RefusalReason::OtherNode, -1, waiting->plan.id};
+    }
     return Refusal{RefusalReason::OtherNode, -1,
                    QStringLiteral("%1 (%2)").arg(waiting->plan.id,
                                                  other.name.isEmpty() ? other.endpoint.host : other.name)};
@@ -329,11 +339,11 @@ Result<void> FixRunner::apply(const Plan &plan, const QString &hash)
     }
     auto journal = Journal::begin(journalsFor(plan.node), plan);
     if (!journal) {
-        return tl::unexpected<Error>(journal.error());
+        return std::unexpected<Error>(journal.error());
     }
     open(nodeIdsOf(plan));
     prepareRun(*std::move(journal));
-    run(Way::Proceed);
+    whenConnected(m_transaction.get(), [transaction = m_transaction.get()] { transaction->apply(); });
     return {};
 }
 
@@ -341,10 +351,9 @@ Result<void> FixRunner::resume(const QString &id, Way way, const QString &confir
 {
     auto journal = Journal::resume(journalsWith(id), id);
     if (!journal) {
-        return tl::unexpected<Error>(journal.error());
+        return std::unexpected<Error>(journal.error());
     }
-    const auto direction = directionOf(journal->fixRun(), way);
-    if (isBusy() || !direction) {
+    if (isBusy() || !mayHaveWork(journal->fixRun(), way)) {
         return failure(ErrorCode::NothingToDo, id);
     }
     QStringList nodes;
@@ -364,7 +373,9 @@ Result<void> FixRunner::resume(const QString &id, Way way, const QString &confir
     // Much may have happened since the plan was made, such as a reboot.
     checkPreconditions(m_journal->fixRun().plan, kResume, nodes, [=, this](const Plan &checked) {
         if (checked.isAllowed()) {
-            run(*direction, confirmation);
+            Transaction *transaction = m_transaction.get();
+            connect(transaction, &Transaction::caughtUp, this, [=, this] { proceed(way, confirmation); });
+            whenConnected(transaction, [transaction] { transaction->catchUp(); });
             return;
         }
         const Refusal &first = checked.refusals.first();
@@ -378,15 +389,15 @@ Result<void> FixRunner::resume(const QString &id, Way way, const QString &confir
 
 Result<void> FixRunner::leave(const QString &id)
 {
-    auto journal = Journal::resume(journalsWith(id), id);
+    auto journal = Journal::open(journalsWith(id), id);
     if (!journal) {
-        return tl::unexpected<Error>(journal.error());
+        return std::unexpected<Error>(journal.error());
     }
     if (isBusy() || !journal->fixRun().isUnfinished()) {
         return failure(ErrorCode::NothingToDo, id);
     }
     auto left = journal->setState(FixRunState::Left);
-    if (left) {
+    if (left && !journal->fixRun().isPlanLost) {
         storeRun(journal->fixRun(), placeOf(journal->fixRun().plan.node));
     }
     return left;
@@ -428,11 +439,17 @@ void FixRunner::prepareRun(Journal journal)
     });
 }
 
-void FixRunner::run(Way way, const QString &confirmation)
+void FixRunner::proceed(Way wanted, const QString &confirmation)
 {
-    whenConnected(m_transaction.get(), [transaction = m_transaction.get(), way, confirmation] {
-        way == Way::Proceed ? transaction->apply(confirmation) : transaction->undo();
-    });
+    const FixRunState state = m_journal->fixRun().state;
+    if (const auto direction = directionOf(m_journal->fixRun(), wanted)) {
+        *direction == Way::Proceed ? m_transaction->apply(confirmation) : m_transaction->undo();
+        return;
+    }
+    keepTranscript();
+    end();
+    emit stateChanged(state);
+    emit finished({state, {}, {}, {}});
 }
 
 void FixRunner::stop()
@@ -481,6 +498,10 @@ void FixRunner::end()
     if (m_transaction) {
         m_transaction->disconnect(this);
         m_transaction.release()->deleteLater();
+        if (m_journal->fixRun().entries.isEmpty() && !m_journal->fixRun().isUncertain) {
+            // If this fails, the journal counts as cut, and the nodes settle that.
+            [[maybe_unused]] const auto written = m_journal->write(JournalEvent::Abandoned);
+        }
         m_journal->close();
     }
     for (NodeShell *shell : shells) {
@@ -498,7 +519,8 @@ bool FixRunner::belongsToOther(const Plan &plan) const
 {
     return !plan.isRecovery()
         && std::any_of(plan.refusals.cbegin(), plan.refusals.cend(), [this](const Refusal &refusal) {
-               return refusal.refusalReason == RefusalReason::Busy && !knownRun(refusal.detail);
+               const auto known = knownRun(refusal.detail);
+               return refusal.refusalReason == RefusalReason::Busy && (!known || known->isPlanLost);
            });
 }
 
@@ -538,7 +560,8 @@ void FixRunner::fetchFixRuns(const Node &place)
                                   return;
                               }
                               for (Error &why : invalidFixRunsOnNode(reply.output)) {
-                                  why.context.insert(QStringLiteral("path"), place.endpoint.display());
+                                  QString &path = why.context[QStringLiteral("path")];
+                                  path = (place.endpoint.display() + u' ' + path).trimmed();
                                   emit adoptionFailed(why);
                               }
                               const QVector<FixRun> taken = keepUnknown(fixRunsOnNode(reply.output, place));

@@ -30,8 +30,6 @@ public:
     QVector<FixRun> knownRuns() const;
     /// The fix with this ID; nullopt if unknown locally.
     std::optional<FixRun> knownRun(const QString &id) const;
-    /// Why the fix with this ID cannot be loaded; nullopt if it never existed.
-    std::optional<Error> unreadable(const QString &id) const;
     bool isBusy() const { return !m_shells.isEmpty(); }
     /// A fix is being applied or rolled back on a node.
     bool isChanging() const { return m_transaction != nullptr; }
@@ -53,16 +51,17 @@ public:
     /// (different or refused plan), FileNotWritable, DiskFull. Emits finished() or lost().
     Result<void> apply(const Plan &plan, const QString &hash);
     enum class Way { Proceed, Undo };
-    /// Continues a locally journaled fix in its current direction, or rolls it back. Errors: FileNotFound,
-    /// FileNotReadable, Malformed, FileNotWritable (with "inUse": held by another process), NothingToDo
-    /// (already finished, or a rollback after the point of no return). `confirmation`: see
-    /// Transaction::apply().
+    /// Completes the journal of a fix from its nodes, then continues in its current direction or rolls it
+    /// back. Errors: FileNotFound, FileNotReadable, Malformed, FileNotWritable (with "inUse": held by another
+    /// process), NothingToDo (already finished, or a rollback after the point of no return). `confirmation`:
+    /// see Transaction::apply().
     Result<void> resume(const QString &id, Way way, const QString &confirmation = {});
-    /// Abandons the fix without touching the node. Errors: as resume().
+    /// Abandons the fix without touching the node, even if its plan is lost. Errors: as resume().
     Result<void> leave(const QString &id);
     /// Whether `plan` is blocked by a fix that another workstation started and that is unknown here.
     bool belongsToOther(const Plan &plan) const;
-    /// Imports the node's journals of fixes unknown here: another workstation, possibly lost, started them.
+    /// Imports the node's journals of fixes unknown here: another workstation, possibly lost, started them,
+    /// or their plan is lost here.
     /// Changes nothing else. Emits adopted(), finished() (no privileges on the node) or lost().
     void adopt(const QString &node);
     /// After the current step.
@@ -98,7 +97,7 @@ private:
     void finishPlanning(const Plan &plan);
     bool refuseUnapproved(Plan draft);
     void prepareRun(Journal journal);
-    void run(Way way, const QString &confirmation = {});
+    void proceed(Way wanted, const QString &confirmation);
     void fetchFixRuns(const Node &place);
     QVector<FixRun> keepUnknown(const QVector<FixRun> &held);
     void note(const QString &what, const QString &outcome);

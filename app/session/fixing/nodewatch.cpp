@@ -3,6 +3,7 @@
 
 #include "session/fixing/nodewatch.h"
 
+#include "core/fixing/workaround.h"
 #include "core/overallhealth.h"
 #include "core/vertexstate.h"
 
@@ -165,8 +166,9 @@ void NodeWatch::count(const NodeRecord &record)
             m_now.awaited += finding.health == Health::Failed && !m_goal.stays.contains(id) ? 1 : 0;
             continue;
         }
-        const bool lacksOutput = isCutShort(finding.reason) || finding.reason == UnknownReason::NotPermitted;
-        if (isFaulty(finding.health) && m_goal.stays.contains(id)) {
+        const bool lacksOutput =
+            finding.health == Health::Unknown && finding.reason != UnknownReason::NotApplicable;
+        if (isFaulty(finding.health) && (m_goal.stays.contains(id) || finding.id == kWorkaroundCheck)) {
             ++m_now.staying;
         } else if (isFaulty(finding.health) || (lacksOutput && m_goal.clears.contains(id))) {
             ++m_now.awaited;

@@ -3,6 +3,7 @@
 
 #include "session/fixing/offercheck.h"
 
+#include "core/fixing/workaround.h"
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "demo/demonode.h"
@@ -32,13 +33,27 @@ OfferCheck::OfferCheck(Investigation &investigation, const QString &journals, QO
       m_runner(investigation, journals)
 {
     connect(&m_runner, &FixRunner::lost, this, &OfferCheck::checked);
-    connect(&m_runner, &FixRunner::planned, this, [this](const Plan &plan) {
+    connect(&m_runner, &FixRunner::planned, this, &OfferCheck::take);
+}
+
+void OfferCheck::take(const Plan &plan)
+{
+    const CauseVerdict cause = m_investigation.diagnosis().causes.value(0);
+    const bool isFirst = plan.fix.id == cause.firstOffer();
+    if (isFirst || plan.isAllowed()) {
         m_refusals = plan.refusals;
-        if (!m_refusals.isEmpty()) {
-            m_investigation.withholdOffer(plan.fix.id);
+    }
+    const int position = indexWhere(cause.fixes, [&](const Fix &each) { return each.id == plan.fix.id; });
+    for (const Fix &next :
+         plan.isAllowed() || position < 0 ? QVector<Fix>() : cause.fixes.mid(position + 1)) {
+        if (!isWorkaround(next) && next.options.isEmpty() && m_runner.plan(cause, next)) {
+            return;
         }
-        emit checked();
-    });
+    }
+    if (!isFirst || !plan.isAllowed()) {
+        m_investigation.withholdOffer(cause.firstOffer(), plan.isAllowed() ? plan.fix.id : QString());
+    }
+    emit checked();
 }
 
 bool OfferCheck::start()

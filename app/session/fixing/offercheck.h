@@ -17,7 +17,8 @@ public:
     OfferCheck(Investigation &investigation, const QString &journals, QObject *parent = nullptr);
 
     /// False if there is nothing to plan: no offer, or one that first needs a choice. Otherwise, checked()
-    /// follows, also if a connection is lost or after cancel(). A refused offer is withheld in the diagnosis.
+    /// follows, also if a connection is lost or after cancel(). A refused offer gives way to the next repair
+    /// of its cause that can be applied, or else is withheld in the diagnosis.
     bool start();
     void cancel();
     /// Checks each finished diagnosis of real nodes from now on, without being asked. It gives up if a login
@@ -31,6 +32,8 @@ signals:
     void checked();
 
 private:
+    void take(const Plan &plan);
+
     Investigation &m_investigation;
     FixRunner m_runner;
     QVector<Refusal> m_refusals;

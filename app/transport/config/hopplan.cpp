@@ -132,12 +132,12 @@ public:
             node.jumps = m_settings.jumps;
         }
         if (const auto problem = add(node, HopRouting::OwnRoute)) {
-            return tl::unexpected(*problem);
+            return std::unexpected(*problem);
         }
         m_hops.last().compresses = true;
         return resolveUsers()
             ? HopPlans(m_hops)
-            : tl::unexpected(configFailure(node.endpoint, QStringLiteral("ProxyJump: jump host loop")));
+            : std::unexpected(configFailure(node.endpoint, QStringLiteral("ProxyJump: jump host loop")));
     }
 
 private:
@@ -372,10 +372,10 @@ const Result<SshConfig> &HopPlanner::config(const QString &file)
 HopPlans HopPlanner::plan(const Node &node)
 {
     if (node.endpoint.host.isEmpty()) {
-        return tl::unexpected(configFailure(node.endpoint, QStringLiteral("no host")));
+        return std::unexpected(configFailure(node.endpoint, QStringLiteral("no host")));
     }
     if (!node.blockedBy.isEmpty()) {
-        return tl::unexpected(configFailure(node.endpoint, node.blockedBy));
+        return std::unexpected(configFailure(node.endpoint, node.blockedBy));
     }
     return HopResolver(*this).plan(node);
 }
@@ -386,7 +386,7 @@ HopPlans planHops(const Node &node, const SshSettings &settings)
     const QString command = plans ? plans->first().proxyCommand : QString();
     if (!command.isEmpty() && command != node.approvedCommand
         && !settings.approvedCommands.contains(command)) {
-        return tl::unexpected(configFailure(node.endpoint, kUnapprovedCommand + command));
+        return std::unexpected(configFailure(node.endpoint, kUnapprovedCommand + command));
     }
     return plans;
 }

@@ -8,7 +8,7 @@
 #include "transport/config/sshconfig.h"
 #include "transport/transportfactory.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 #include <QStringList>
 #include <QVector>
@@ -43,7 +43,7 @@ struct HopPlan {
     friend bool operator==(const HopPlan &, const HopPlan &) = default;
 };
 
-using HopPlans = tl::expected<QVector<HopPlan>, ConnectFailure>;
+using HopPlans = std::expected<QVector<HopPlan>, ConnectFailure>;
 
 /// For many nodes: it reads each configuration once. One thread.
 class HopPlanner {

@@ -91,7 +91,7 @@ QString restorePasswords(const QString &command, const QStringList &whole)
     return whole.filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern))).value(0);
 }
 
-tl::expected<int, ConnectFailure> RunningProxy::start(const QString &commandLine)
+std::expected<int, ConnectFailure> RunningProxy::start(const QString &commandLine)
 {
     qCInfo(transportLog, "starting the approved ProxyCommand");
     m_child.reset();
@@ -99,7 +99,7 @@ tl::expected<int, ConnectFailure> RunningProxy::start(const QString &commandLine
     m_child = ends ? ChildProcess::startOn(ends->back(), commandLine) : nullptr;
     if (!m_child) {
         closeSocket(ends ? ends->front() : -1);
-        return tl::unexpected(failureOf(ConnectLayer::Command, QString()));
+        return std::unexpected(failureOf(ConnectLayer::Command, QString()));
     }
     return ends->front();
 }

@@ -8,7 +8,7 @@
 #include "core/connection.h"
 #include "transport/childprocess.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace gordian {
 
@@ -28,7 +28,7 @@ QString restorePasswords(const QString &command, const QStringList &whole);
 class RunningProxy {
 public:
     /// Stops the previous command. The caller owns the socket.
-    tl::expected<int, ConnectFailure> start(const QString &commandLine);
+    std::expected<int, ConnectFailure> start(const QString &commandLine);
     /// If the command printed a fatal error, reports that instead of an unresponsive server.
     ConnectFailure explained(ConnectFailure failure) const;
 

@@ -294,7 +294,7 @@ Result<SshConfig> SshConfig::read(const QStringList &files)
     for (const QString &file : files) {
         SshConfigReader reader(config);
         if (const auto read = reader.readFile(file); !read) {
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         }
     }
     return config;
@@ -307,7 +307,7 @@ Result<SshConfig> SshConfig::readUntrusted(const QString &file)
     // Not a pipe: /dev/fd/3 may carry a password.
     if (const QFileInfo info(file); info.isFile() || !info.exists()) {
         if (const auto read = SshConfigReader(config).readFile(file); !read) {
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         }
     }
     // Other tools' files parse too: "user = name:password" in ~/.curlrc.

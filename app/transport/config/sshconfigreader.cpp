@@ -25,7 +25,7 @@ constexpr int kMaxFiles = 2000;
 constexpr int kMaxLines = 200 * 1000;
 constexpr qint64 kMaxConfigBytes = 16 * 1024 * 1024;
 
-tl::unexpected<Error> refused(ErrorCode code, const QString &path, const QString &why)
+std::unexpected<Error> refused(ErrorCode code, const QString &path, const QString &why)
 {
     return failure(code, path + QStringLiteral(": ") + why, {{QStringLiteral("path"), path}});
 }

@@ -173,7 +173,7 @@ bool takeDestination(const QString &word, Node &node)
 
 } // namespace
 
-tl::expected<SshLine, QString> readSshLine(const QStringList &words, const Node &known)
+std::expected<SshLine, QString> readSshLine(const QStringList &words, const Node &known)
 {
     SshLine line{known, {}, {}};
     qsizetype next = 0;
@@ -182,12 +182,12 @@ tl::expected<SshLine, QString> readSshLine(const QStringList &words, const Node 
         const bool optionsEnd = words.at(next) == QLatin1String("--");
         next += optionsEnd ? 1 : 0;
         if (!known.endpoint.host.isEmpty() || !takeDestination(words.value(next++), line.node)) {
-            return tl::unexpected(QString());
+            return std::unexpected(QString());
         }
         problem = optionsEnd ? std::nullopt : takeOptions(words, next, line);
     }
     if (problem) {
-        return tl::unexpected(*problem);
+        return std::unexpected(*problem);
     }
     line.command = words.mid(words.value(next) == QLatin1String("--") ? next + 1 : next);
     return line;

@@ -8,7 +8,7 @@
 #include "core/node.h"
 #include "core/text/shellquote.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 #include <QStringList>
 
@@ -26,7 +26,7 @@ struct SshLine {
 
 /// `words` follow "ssh". Values in `known` take precedence. The error is the first unsupported option,
 /// without its value, which may contain a password; empty for an invalid destination.
-tl::expected<SshLine, QString> readSshLine(const QStringList &words, const Node &known = {});
+std::expected<SshLine, QString> readSshLine(const QStringList &words, const Node &known = {});
 
 /// Whether jump hosts, a command or an explicit "none" are set.
 bool hasProxyRoute(const Node &node);

@@ -6,10 +6,13 @@ m="$ROOT{path.manifests}/kube-apiserver.yaml"
 show "$m"
 section named-files
 seen=$NL
+{use:flag-paths}
 look() {
-  case $seen in *"$NL$ROW$NL"*) return ;; esac
-  seen=$seen$ROW$NL
-  if [ -e "$ROOT$ROW" ]; then echo "present $ROW"; else echo "absent $ROW"; fi
+  file=${ROW#* * * }
+  case $seen in *"$NL$file$NL"*) return ;; esac
+  file_state "$2" "$3" "$file" || return 0
+  seen=$seen$file$NL
+  echo "$STATE $file"
 }
-rows look "$(sed -n 's/^ *- --[a-z-]*\(file\|config\|keyfile\|certfile\|cafile\)=\(\/[^,]*\).*/\2/p' "$m" 2>/dev/null)"
+rows look "$(flag_paths "$m")"
 :

@@ -2,6 +2,7 @@ checks:
   apiserver.admission:
     component: apiserver
     title: Admission plugins
+    stops: true
     outcomes:
       - if:
           any:
@@ -126,6 +127,7 @@ checks:
   apiserver.feature-gates:
     component: apiserver
     title: Feature gates
+    stops: true
     outcomes:
       - if: apiserver.gate-until older than apiserver.image-version
         failed: 'Feature gate {subject} is not supported after Kubernetes {apiserver.gate-until}'
@@ -135,6 +137,7 @@ checks:
   apiserver.files:
     component: apiserver
     title: Files referenced by API server flags
+    stops: true
     outcomes:
       - {if: apiserver.named-file is absent, failed: '{subject} does not exist'}
     otherwise: {healthy: 'No references to missing files were found in the API server flags'}
@@ -142,6 +145,7 @@ checks:
   apiserver.flags:
     component: apiserver
     title: Flag compatibility
+    stops: true
     outcomes:
       - if: apiserver.flag-until older than apiserver.image-version
         failed: '{subject} is not supported after Kubernetes {apiserver.flag-until}'
@@ -162,6 +166,8 @@ checks:
     component: apiserver
     title: Mounts for files referenced by flags
     outcomes:
+      - if: apiserver.unmounted-file exists and check apiserver.live is healthy
+        healthy: The component is healthy, so its image has the files that are not mounted
       - if: apiserver.unmounted-file exists
         degraded: 'The manifest references {apiserver.unmounted-file}, but the file is not mounted in the pod'
       - {if: apiserver.image exists, healthy: 'Files referenced by kube-apiserver are mounted'}
@@ -218,6 +224,7 @@ checks:
   apiserver.service-accounts:
     component: apiserver
     title: Service account token flags
+    stops: true
     outcomes:
       - {if: 'static-pods.invalid[*/kube-apiserver.yaml] exists', unknown: 'The kube-apiserver manifest was not read'}
       - if:
@@ -305,7 +312,7 @@ facts:
   apiserver.named-file:
     type: text
     from: [apiserver.manifest]
-    pattern: ^(?P<value>present|absent) (?P<subject>/\S+)$
+    pattern: ^(?P<value>present|absent|unmounted) (?P<subject>/\S+)$
     section: named-files
   apiserver.probe-kind:
     type: text

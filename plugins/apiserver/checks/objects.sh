@@ -70,24 +70,38 @@ rows reach "$nodes"
 wait
 section webhooks
 i=0 service=
+# Endpoints are missing for an ExternalName Service, and for EndpointSlices that were made by hand.
+backend() {
+  type=$(q -n "$1" get service "$2" --ignore-not-found -o 'jsonpath={.spec.type}') || return
+  case $type in
+  '') state=gone ;;
+  ExternalName) ;;
+  *)
+    ready=$(q -n "$1" get endpointslices -l "kubernetes.io/service-name=$2" -o 'jsonpath={range .items[*].endpoints[*]}={.conditions.ready}={end}') || return
+    case $ready in *=true=*) ;; '' | *=false=*) state=stopped ;; esac
+    ;;
+  esac
+}
 hook() {
-  [ -n "$4" ] || { echo "webhook $1 $2 url"; return; }
+  configured="configured $3 $1 $2 $4"
+  shift 2
+  [ -n "$4" ] || { printf 'webhook %s %s url\n%s served\n' "$1" "$2" "$configured"; return; }
   operand "$3" && operand "$4" || return
   # The webhooks of one configuration usually share a Service.
   if [ "$3/$4" != "$service" ]; then
-    service='' i=$((i + 1))
+    service='' i=$((i + 1)) state=served
     [ "$i" -le 12 ] || incomplete limit webhooks || return
-    backends=$(q -n "$3" get endpoints "$4" --ignore-not-found -o 'jsonpath={.subsets[*].addresses[*].ip}/{.subsets[*].ports[*].port}') ||
-      incomplete failed endpoints || return
+    backends=$(q -n "$3" get endpoints "$4" --ignore-not-found -o 'jsonpath={.subsets[*].addresses[*].ip}/{.subsets[*].ports[*].port}') &&
+      { [ -n "${backends%/*}" ] || backend "$3" "$4"; } || incomplete failed endpoints || return
     service=$3/$4
   fi
   port=${backends#*/} a=${backends%/*}
   # With several ports, the one that the API server calls is not known here.
   case $port in *' '*) ;; *) [ -z "$a" ] || echo "backend $1 ${a%% *} $port" ;; esac
-  if [ -n "$a" ]; then a=some; else a="none (the Service $service has no ready endpoints)"; fi
-  printf 'webhook %s %s %s\n' "$1" "$2" "$a"
+  if [ "$state" = served ]; then a=some; else a="none (the Service $service has no ready endpoints)"; fi
+  printf 'webhook %s %s %s\n%s %s\n' "$1" "$2" "$a" "$configured" "$state"
 }
-hooks=$(q get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'go-template={{ range .items }}{{ range .webhooks }}{{ .name }} {{ .failurePolicy }} {{ with .clientConfig.service }}{{ .namespace }} {{ .name }}{{ end }}{{ println }}{{ end }}{{ end }}') ||
+hooks=$(q get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'go-template={{ range .items }}{{ $in := print .kind "/" .metadata.name }}{{ range $i, $w := .webhooks }}{{ $in }} {{ $i }} {{ .name }} {{ .failurePolicy }} {{ with .clientConfig.service }}{{ .namespace }} {{ .name }}{{ end }}{{ println }}{{ end }}{{ end }}') ||
   incomplete failed webhooks
 rows hook "$hooks"
 :

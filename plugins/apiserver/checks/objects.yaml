@@ -13,7 +13,7 @@ checks:
       - if: apiserver.webhook-without-backend same as apiserver.webhook-in-error and seen apiserver.log.webhook within 10 minutes
         failed: 'An admission webhook is not responding: objects cannot be created'
       - if: seen apiserver.log.webhook within 30 minutes
-        degraded: 'An admission webhook is not responding: objects cannot be created'
+        degraded: Calls to an admission webhook have failed in the last 30 minutes
     otherwise: {healthy: 'No failed webhook calls'}
 
 facts:

@@ -523,8 +523,6 @@ texts:
       вебхука. Признаков взаимной блокировки в логах нет.
   - en: Identify the webhook and back up its configuration.
     ru: Найдите вебхук и сохраните копию его конфигурации.
-  - en: Fix the webhook's Service, or set failurePolicy to Ignore until it recovers.
-    ru: 'Восстановите Service вебхука или задайте failurePolicy: Ignore, пока он недоступен.'
   - en: 'Requests bypass the webhook''s checks until it is restored'
     ru: 'Пока вебхук не восстановлен, запросы проходят без его проверок'
   - en: A proxy responds instead of the admission webhook
@@ -550,12 +548,6 @@ texts:
       endpoints available" или видна блокировка системных компонентов.
   - en: Back up all webhook configurations.
     ru: Создайте резервную копию конфигураций всех вебхуков.
-  - en: >-
-      Set failurePolicy to Ignore for the webhook named in the error, or delete the webhook configuration; the webhook's controller usually recreates
-      it on startup.
-    ru: >-
-      Задайте failurePolicy Ignore для вебхука из сообщения об ошибке или удалите его конфигурацию; обычно контроллер
-      пересоздаёт её после запуска.
   - en: 'Exclude kube-system and the webhook''s own namespace in the webhook''s namespaceSelector.'
     ru: В namespaceSelector вебхука исключите kube-system и пространство имён самого вебхука.
   - en: A webhook blocks pod creation
@@ -833,18 +825,6 @@ texts:
     ru: Ошибок вызова вебхуков нет
   - en: 'Cluster objects: aggregated APIs, webhooks, node pod CIDRs, join data'
     ru: 'Объекты кластера: агрегированные API, вебхуки, pod CIDR узлов, данные для join'
-  - en: Bypass admission webhooks that have no backend
-    ru: Пропускать запросы в обход admission-вебхуков без бэкенда
-  - en: >-
-      Webhooks without a backend are bypassed until failurePolicy is set back to Fail. Roll back this change once their pods are running.
-    ru: >-
-      Вебхуки без бэкенда будут пропускаться, пока вы не вернёте failurePolicy: Fail. Откатите изменение, когда их поды запустятся.
-  - en: Change failurePolicy from Fail to Ignore for each webhook whose Service has no endpoints.
-    ru: Измените failurePolicy с Fail на Ignore для каждого вебхука, у Service которого нет эндпоинтов.
-  - en: 'While the webhooks are down, their policies are not enforced.'
-    ru: 'Пока вебхуки недоступны, их политики не применяются.'
-  - en: webhooks without a backend no longer block requests, and the API accepts new objects
-    ru: вебхуки без бэкенда больше не блокируют запросы, и API принимает новые объекты
   - en: 'Routine TCP health check: a load balancer or monitor connected and disconnected'
     ru: 'Обычная TCP-проверка: балансировщик или мониторинг открыл и закрыл соединение'
   - en: etcd keeps only a few minutes of history; clients watching an older revision relist and continue
@@ -1001,8 +981,6 @@ texts:
     ru: 'Feature gate {subject} не поддерживается после Kubernetes {apiserver.gate-until}'
   - en: 'Save and delete {with.object}.'
     ru: 'Сохраните и удалите {with.object}.'
-  - en: 'Delete the pods with the label {with.selector}, so that their controller creates new ones.'
-    ru: 'Удалите поды с меткой {with.selector}, чтобы их контроллер создал новые.'
   - en: 'The Service {apiserver.apiservice-missing-backend} behind APIService {subject} does not exist'
     ru: 'Service {apiserver.apiservice-missing-backend} для APIService {subject} не существует'
   - en: 'Delete the APIService {list.subject}, which has no backend'
@@ -1019,14 +997,6 @@ texts:
     ru: 'Проверить, что ни одного из его объектов еще нет, и создать их после пробного запуска на сервере.'
   - en: 'kubectl cannot reach the cluster through {node}.'
     ru: 'kubectl не может обратиться к кластеру через {node}.'
-  - en: 'Set {object.name} of {object.in} to {object.expected}'
-    ru: 'Задать {object.name} = {object.expected} в {object.in}'
-  - en: 'A change to a pod template replaces the pods, one after another.'
-    ru: 'При изменении шаблона пода поды заменяются по очереди.'
-  - en: 'Set {object.name} to {object.expected}.'
-    ru: 'Задать {object.name} = {object.expected}.'
-  - en: 'the field keeps its value, and any rollout has finished'
-    ru: 'поле сохраняет значение, а обновление подов завершено'
   - en: 'Mount {object.name} in the API server pod'
     ru: 'Смонтировать {object.name} в под API-сервера'
   - en: 'Add a volume for the file, and mount it read-only at the same path.'
@@ -1067,3 +1037,51 @@ texts:
     ru: API-сервер сообщает, что etcd не готов
   - en: 'The API server has not loaded its roles from etcd'
     ru: 'API-сервер не загрузил роли из etcd'
+  - en: 'As a workaround, set failurePolicy of that webhook to Ignore, and back to Fail once it has recovered.'
+    ru: 'В качестве обходного решения задайте этому вебхуку failurePolicy: Ignore, а после его восстановления верните Fail.'
+  - en: 'Bypass the admission webhook {list.apiserver.unserved-webhook}'
+    ru: 'Пропускать запросы мимо admission-вебхука {list.apiserver.unserved-webhook}'
+  - en: 'Change failurePolicy of {apiserver.unserved-webhook} from Fail to Ignore.'
+    ru: 'Изменить failurePolicy вебхука {apiserver.unserved-webhook} с Fail на Ignore.'
+  - en: 'Delete every pod in {with.namespace} that has the label {with.selector}, so that its controller creates a new one.'
+    ru: 'Удалить все поды с меткой {with.selector} в {with.namespace}, чтобы их контроллер создал новые.'
+  - en: 'Delete the configuration of the admission webhook {list.apiserver.orphaned-webhook}, whose Service no longer exists'
+    ru: 'Удалить конфигурацию admission-вебхука {list.apiserver.orphaned-webhook}, Service которого больше не существует'
+  - en: 'Get the pods behind the webhook''s Service running. If its add-on was removed, delete the webhook''s configuration.'
+    ru: 'Запустите поды, которые обслуживают Service вебхука. Если его дополнение удалено, удалите конфигурацию вебхука.'
+  - en: 'Its controller creates a pod, and the webhook checks requests again.'
+    ru: 'Контроллер создаст под, и вебхук снова будет проверять запросы.'
+  - en: 'Let the backend''s own pod past the webhooks that would reject it, until it is ready.'
+    ru: 'Пока под бэкенда не готов, пропускать запросы мимо вебхуков, которые отклонили бы его.'
+  - en: 'Set failurePolicy to Ignore for the webhook named in the error, get its pods running, and set it back to Fail. If its add-on was removed, delete the webhook''s configuration instead.'
+    ru: 'Задайте failurePolicy: Ignore вебхуку, названному в ошибке, запустите его поды и верните Fail. Если его дополнение удалено, вместо этого удалите конфигурацию вебхука.'
+  - en: 'Set spec.replicas to 1.'
+    ru: 'Задать spec.replicas равным 1.'
+  - en: 'The API accepts the requests that the webhook matched. Nothing checks them in its place.'
+    ru: 'API будет принимать запросы, которые подпадали под вебхук. Вместо него их никто не проверяет.'
+  - en: 'The API accepts the requests that the webhook matches.'
+    ru: 'API будет принимать запросы, которые подпадают под вебхук.'
+  - en: 'The Service of {list.apiserver.orphaned-webhook} does not exist. Answer retired if that add-on is gone for good; otherwise, restore it.'
+    ru: 'Service вебхука {list.apiserver.orphaned-webhook} не существует. Ответьте retired, если это дополнение удалено навсегда; иначе восстановите его.'
+  - en: 'The component is healthy, so its image has the files that are not mounted'
+    ru: 'Компонент исправен, значит, несмонтированные файлы есть в его образе'
+  - en: 'The webhook still has no backend, and its policy is not enforced. The repair is to get its pods running, and then to roll this back.'
+    ru: 'У вебхука по-прежнему нет бэкенда, и его политика не действует. Исправление — запустить его поды, а затем откатить это изменение.'
+  - en: 'Until then, these webhooks check no request.'
+    ru: 'До этого момента эти вебхуки не проверяют запросы.'
+  - en: 'Wait for the pod, and enforce those webhooks again.'
+    ru: 'Дождаться пода и снова сделать эти вебхуки обязательными.'
+  - en: 'While the webhook is down, nothing checks these requests.'
+    ru: 'Пока вебхук не работает, эти запросы никто не проверяет.'
+  - en: 'the API responds, and the webhook no longer rejects a new pod or Deployment'
+    ru: 'API отвечает, и вебхук больше не отклоняет новый под или Deployment'
+  - en: 'the backend is ready, and no call to it fails'
+    ru: 'бэкенд готов, и обращения к нему проходят'
+  - en: 'Start {workloads.stopped-namespace}/{workloads.stopped-name}, the backend of the admission webhook'
+    ru: 'Запустить {workloads.stopped-namespace}/{workloads.stopped-name} — бэкенд admission-вебхука'
+  - en: 'Was {workloads.stopped-namespace}/{workloads.stopped-name} stopped on purpose? Answer no to start it.'
+    ru: '{workloads.stopped-namespace}/{workloads.stopped-name} остановлен намеренно? Ответьте no, чтобы запустить его.'
+  - en: 'the webhook does not return'
+    ru: 'вебхук не появляется снова'
+  - en: 'Calls to an admission webhook have failed in the last 30 minutes'
+    ru: 'За последние 30 минут были ошибки вызова admission-вебхука'

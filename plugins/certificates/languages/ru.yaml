@@ -129,12 +129,6 @@ texts:
   - en: >-
       The API server on this node restarts. With a single control plane node, the API is unavailable during the restart.
     ru: API-сервер на этом узле перезапустится. Если узел control plane один, API на это время будет недоступен.
-  - en: >-
-      Generate the certificate with kubeadm in a separate directory. Include all existing SANs, the node's names, and
-      the kubeconfig server addresses. Then install the certificate.
-    ru: >-
-      Создайте сертификат через kubeadm в отдельном каталоге. Включите в него все прежние SAN, имена узла и адреса
-      серверов из kubeconfig. Затем установите сертификат.
   - en: the API server responds at every address used in the kubeconfigs
     ru: API-сервер отвечает по всем адресам из файлов kubeconfig
   - en: Cluster CA was replaced
@@ -1086,8 +1080,6 @@ texts:
       Создайте сертификат через kubeadm в отдельном каталоге, взяв имя и адреса из манифеста etcd, затем установите его.
   - en: Re-sign the expired etcd certificates with the etcd CA
     ru: Переподписать истёкшие сертификаты etcd с помощью CA etcd
-  - en: Re-sign this node's expired etcd certificates with a 10-year validity, keeping their keys and SANs.
-    ru: Переподпишите истёкшие сертификаты etcd этого узла на 10 лет с сохранением ключей и SAN.
   - en: Restart etcd.
     ru: Перезапустите etcd.
   - en: Stop the API server container so the kubelet restarts it.
@@ -1182,8 +1174,6 @@ texts:
     ru: 'Истёк сертификат control plane на диске'
   - en: 'Renew the certificates with the current date'
     ru: 'Перевыпустить сертификаты с текущей датой'
-  - en: 'Renew all certificates that kubeadm manages, keeping their SANs.'
-    ru: 'Перевыпустить все сертификаты, которыми управляет kubeadm, сохранив их SAN.'
   - en: 'Kubeconfig of the login account'
     ru: 'Kubeconfig учётной записи для входа'
   - en: 'kubectl has no kubeconfig: {certificates.operator-file} was removed after kubectl last worked'
@@ -1250,31 +1240,35 @@ texts:
     ru: 'Одобрить серверный сертификат узла {kubelet.client-name}'
   - en: 'Nothing is interrupted. Each renewal needs another approval, unless the cluster runs a CSR approver.'
     ru: 'Ничего не прерывается. Каждое продление снова потребует одобрения, если в кластере нет контроллера, одобряющего CSR.'
-  - en: 'Approve the newest pending CSR of {kubelet.client-name}, if it has only the node''s own name and addresses.'
-    ru: 'Одобрить последний ожидающий CSR узла {kubelet.client-name}, если в нём только имя и адреса этого узла.'
   - en: 'An issued certificate cannot be revoked.'
     ru: 'Выпущенный сертификат нельзя отозвать.'
   - en: 'the API server reaches the kubelet'
     ru: 'API-сервер обращается к kubelet'
   - en: 'Verify that {path.ca-cert} signed the API server certificate, then set that CA in {with.file}.'
     ru: 'Убедитесь, что сертификат API-сервера подписан {path.ca-cert}, и запишите этот CA в {with.file}.'
-  - en: 'Renew the client certificate in {with.name}, which is signed by a different CA.'
-    ru: 'Обновите клиентский сертификат в {with.name}, подписанный другим CA.'
   - en: 'On a control plane node, check that the newest CSR of {kubelet.client-name} has only that node''s name and addresses.'
     ru: 'На узле control plane убедитесь, что в последнем CSR узла {kubelet.client-name} указаны только его имя и адреса.'
   - en: 'Approve that CSR.'
     ru: 'Одобрите этот CSR.'
-  - en: 'Set the server in {object.file} back to {object.expected}'
-    ru: 'Вернуть в {object.file} адрес сервера {object.expected}'
-  - en: 'The component restarts. Its credentials stay as they are.'
-    ru: 'Компонент перезапустится. Его учётные данные не изменятся.'
-  - en: 'Restore the address of the API server.'
-    ru: 'Восстановите адрес API-сервера.'
-  - en: 'Restart the component.'
-    ru: 'Перезапустите компонент.'
   - en: Renew apiserver.crt.
     ru: Обновите apiserver.crt.
   - en: 'on each control plane node, whether the certificate has expired, and whether the clock is right'
     ru: 'на каждом узле control plane: истёк ли сертификат и верны ли часы'
   - en: 'whether kubectl has any kubeconfig. If you use sudo kubectl, do so here too'
     ru: 'есть ли у kubectl хоть один kubeconfig. Если вы используете sudo kubectl, добавьте sudo и здесь'
+  - en: 'Add {object.expected} to certSANs in the kubeadm-config ConfigMap.'
+    ru: 'Добавить {object.expected} в certSANs в ConfigMap kubeadm-config.'
+  - en: 'Approve the newest pending CSR of {kubelet.client-name}, which has only the node''s own name and addresses.'
+    ru: 'Одобрить последний ожидающий CSR узла {kubelet.client-name}, в котором только имя и адреса самого узла.'
+  - en: 'Generate the certificate with kubeadm in a separate directory. Include all existing SANs, the node''s names, and {with.names}. Then install the certificate.'
+    ru: 'Выпустить сертификат через kubeadm в отдельном каталоге, включив все прежние SAN, имена узла и {with.names}. Затем установить сертификат.'
+  - en: 'If {with.file} has expired, re-sign it with a 10-year validity, keeping its key, SANs and usages.'
+    ru: 'Если срок действия {with.file} истёк, переподписать его на 10 лет, сохранив ключ, SAN и назначение.'
+  - en: 'Renew the client certificate in {with.name}.'
+    ru: 'Обновить клиентский сертификат в {with.name}.'
+  - en: 'Renew {with.pair}.crt, keeping its SANs.'
+    ru: 'Обновить {with.pair}.crt, сохранив его SAN.'
+  - en: 'The API server loads the new certificate without a restart. Control plane nodes that join later get the name too.'
+    ru: 'API-сервер загрузит новый сертификат без перезапуска. Узлы control plane, добавленные позже, тоже получат это имя.'
+  - en: 'The API server loads the new certificate without a restart. The addresses are those that this node uses, so they are not added to the kubeadm-config ConfigMap.'
+    ru: 'API-сервер загрузит новый сертификат без перезапуска. Это адреса, которые использует этот узел, поэтому в ConfigMap kubeadm-config они не добавляются.'

@@ -105,7 +105,7 @@ facts:
   calico.peer-error: {type: text, from: [calico.node], pattern: '^session (?P<value>\S+ [^E].*)'}
   calico.access: {type: text, from: [calico.access], pattern: '^access (?P<value>\S+)'}
   calico.server: {type: text, from: [calico.access], pattern: '^server (?P<value>\S+)'}
-  # app/kube finds these in the objects. Their patterns read the cases that 0.26 and earlier saved.
+  # app/kube finds these in the objects. Their patterns read older cases, such as those of format 1, which lack the objects.
   calico.listed: {type: text, from: [calico.resources], pattern: '^listed (?P<value>\S+)'}
   calico.installation: {type: text, from: [calico.resources], pattern: '^installation (?P<value>\S+)'}
   calico.status: {type: text, from: [calico.resources], pattern: '^tigerastatus (?P<subject>\S+) (?P<value>\S+)'}

@@ -1102,8 +1102,6 @@ texts:
     ru: Проверьте доступность порта 5473 с этого узла.
   - en: Open 5473/tcp between the nodes, using the tool that manages the firewall rules.
     ru: Откройте порт 5473/tcp между узлами в настройках используемого файрвола.
-  - en: Opens the port to all sources; restrict it to the nodes
-    ru: Порт откроется для всех; ограничьте доступ адресами узлов
   - en: Felix is not ready
     ru: Felix не готов
   - en: Felix is connected to Typha
@@ -1202,10 +1200,6 @@ texts:
     ru: 'Во вставленном тексте упоминается каталог, где host-local хранит выданные IP-адреса'
   - en: Release the IP addresses of deleted pods
     ru: Освободить IP-адреса удалённых подов
-  - en: >-
-      Find the IP lease files that are older than 10 minutes and have no matching sandbox, and move them to the backup directory.
-    ru: >-
-      Найдите файлы выделенных IP-адресов старше 10 минут, для которых больше нет sandbox, и перенесите их в каталог резервных копий.
   - en: Leftover CNI config takes precedence
     ru: Старая конфигурация CNI используется вместо текущей
   - en: '{cni.winner} on {node} belongs to {cni.network}, which is not the network plugin in use'
@@ -2230,12 +2224,6 @@ texts:
     ru: 'Поды на узле перезапустятся с новыми адресами, а мост получит правильный адрес.'
   - en: 'The bridge {subject} on {node} has an address outside the subnet of its CNI configuration'
     ru: 'Адрес моста {subject} на {node} не входит в подсеть из его конфигурации CNI'
-  - en: 'Revert the change to {object.file}'
-    ru: 'Отменить изменение в {object.file}'
-  - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
-  - en: 'New pods use the earlier configuration; running pods keep theirs.'
-    ru: 'Новые поды получат прежнюю конфигурацию; у работающих она не изменится.'
   - en: The agent tests the kernel at startup and exits at the first test that fails. A kernel that is new enough also fails if it was built without the feature, or if the agent is not allowed to load eBPF programs.
     ru: При запуске агент проверяет ядро и завершается на первой неудачной проверке. Достаточно новое ядро тоже не проходит ее, если собрано без этой функции или агенту запрещено загружать программы eBPF.
   - en: 'Cilium''s kernel check fails: the kernel lacks an eBPF feature, or hardening or a bug blocks the check'
@@ -2404,3 +2392,9 @@ texts:
     ru: Порт отдаёт данные о потоках; не открывайте его за пределы кластера.
   - en: on the NotReady node, whether a network add-on is installed and has written its configuration
     ru: 'на узле в состоянии NotReady: установлен ли сетевой плагин и записал ли он свою конфигурацию'
+  - en: 'Move the lease files that are older than 10 minutes and have no sandbox to the backup directory.'
+    ru: 'Перенести в каталог резервных копий файлы аренды старше 10 минут, у которых нет sandbox.'
+  - en: 'Repeat it for each source. Without one, the ports are open to everyone'
+    ru: 'Повторите для каждого источника. Без него порты будут открыты всем'
+  - en: 'New pods use the new configuration; running pods keep theirs. An add-on that wrote the file writes it again when it restarts.'
+    ru: 'Новые поды получат новую конфигурацию; у работающих она не изменится. Дополнение, которое создало этот файл, перезапишет его при перезапуске.'

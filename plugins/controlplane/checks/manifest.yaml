@@ -17,6 +17,7 @@ checks:
   controller-manager.feature-gates:
     component: controller-manager
     title: Feature gates
+    stops: true
     outcomes:
       - if: controller-manager.gate-until older than controller-manager.image-version
         failed: 'Feature gate {subject} is not supported after Kubernetes {controller-manager.gate-until}'
@@ -26,6 +27,7 @@ checks:
   controller-manager.flags:
     component: controller-manager
     title: Flag compatibility
+    stops: true
     outcomes:
       - if: controller-manager.flag-until older than controller-manager.image-version
         failed: '{subject} is not supported after Kubernetes {controller-manager.flag-until}'
@@ -47,6 +49,8 @@ checks:
     component: controller-manager
     title: Mounts for files referenced by flags
     outcomes:
+      - if: controller-manager.unmounted-file exists and check controller-manager.healthy is healthy
+        healthy: The component is healthy, so its image has the files that are not mounted
       - if: controller-manager.unmounted-file exists
         degraded: 'The manifest references {controller-manager.unmounted-file}, but the file is not mounted in the pod'
       - {if: controller-manager.image exists, healthy: 'Files referenced by kube-controller-manager are mounted'}
@@ -101,6 +105,7 @@ checks:
   scheduler.feature-gates:
     component: scheduler
     title: Feature gates
+    stops: true
     outcomes:
       - if: scheduler.gate-until older than scheduler.image-version
         failed: 'Feature gate {subject} is not supported after Kubernetes {scheduler.gate-until}'
@@ -110,6 +115,7 @@ checks:
   scheduler.flags:
     component: scheduler
     title: Flag compatibility
+    stops: true
     outcomes:
       - if: scheduler.flag-until older than scheduler.image-version
         failed: '{subject} is not supported after Kubernetes {scheduler.flag-until}'
@@ -131,6 +137,8 @@ checks:
     component: scheduler
     title: Mounts for files referenced by flags
     outcomes:
+      - if: scheduler.unmounted-file exists and check scheduler.healthy is healthy
+        healthy: The component is healthy, so its image has the files that are not mounted
       - if: scheduler.unmounted-file exists
         degraded: 'The manifest references {scheduler.unmounted-file}, but the file is not mounted in the pod'
       - {if: scheduler.image exists, healthy: 'Files referenced by kube-scheduler are mounted'}

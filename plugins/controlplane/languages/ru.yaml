@@ -60,8 +60,6 @@ texts:
     ru: Манифест kube-controller-manager не прочитан
   - en: Re-enable the bootstrap token controllers (kubeadm default)
     ru: Включить контроллеры bootstrap-токенов (как по умолчанию в kubeadm)
-  - en: The kubelet restarts the controller manager; the API stays available.
-    ru: kubelet перезапустит controller manager; API останется доступен.
   - en: Set --controllers=*,bootstrapsigner,tokencleaner.
     ru: Задайте --controllers=*,bootstrapsigner,tokencleaner.
   - en: the controller manager is running, and every token has a signature
@@ -277,3 +275,9 @@ texts:
     ru: 'Поды не пересоздаются, не масштабируются и не обновляются.'
   - en: 'New pods stay Pending.'
     ru: 'Новые поды остаются в состоянии Pending.'
+  - en: 'The component is healthy, so its image has the files that are not mounted'
+    ru: 'Компонент исправен, значит, несмонтированные файлы есть в его образе'
+  - en: 'The kubelet restarts the controller manager; the API stays available. Every Node without a pod CIDR gets one, which a rollback cannot remove.'
+    ru: 'kubelet перезапустит controller manager; API остаётся доступным. Каждый Node без pod CIDR получит его, и откат этого не отменит.'
+  - en: 'The kubelet restarts the controller manager; the API stays available. It signs cluster-info for every valid bootstrap token, and deletes the expired ones.'
+    ru: 'kubelet перезапустит controller manager; API остаётся доступным. Он подпишет cluster-info для каждого действующего bootstrap-токена и удалит истёкшие.'

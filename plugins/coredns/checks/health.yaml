@@ -35,5 +35,26 @@ checks:
     component: coredns
     title: Upstream DNS servers
     outcomes:
-      - {if: seen coredns.log.upstream within 15 minutes, degraded: 'Upstream DNS servers are not responding'}
+      - if:
+          any:
+            - seen coredns.log.upstream-down within 15 minutes
+            - seen coredns.log.upstream within 15 minutes and connectivity.failed[dns-upstream] exists
+        degraded: 'Upstream DNS servers are not responding'
+      # The test does not reach a server that has only a zone of its own.
+      - if:
+          all:
+            - seen coredns.log.upstream within 15 minutes
+            - connectivity.passed[dns-upstream] exists
+            - any:
+                - every coredns.timed-out-upstream same as network.any-nameserver[*]
+                - every coredns.timed-out-upstream same as coredns.forward[*] of any node
+        healthy: 'Upstream DNS servers respond; only lookups of some names time out'
+      - if: seen coredns.log.upstream within 15 minutes
+        unknown: 'Lookups of some names time out: either their domain or the upstream DNS server does not respond'
     otherwise: {healthy: 'No upstream DNS errors logged'}
+
+facts:
+  coredns.timed-out-upstream:
+    type: text
+    from: [coredns.log]
+    pattern: 'plugin/errors: \d+ \S+ \S+: \w+ (?:udp|tcp) \S+->\[?(?P<subject>(?P<value>[\da-f.:]+))\]?:53: '

@@ -8,7 +8,7 @@ probes:
     run: !file log.sh
     privilege: root
     paths:
-      - '*/var/log/pods/kube-system_coredns-*/coredns/*.log'
+      - '*/var/log/pods/kube-system_*coredns-*/coredns/*.log'
       - /kube-system/coredns-*/logs.txt
       - '*/pods/logs/kube-system/coredns-*/coredns*.log'
       - '*/kube-system/coredns-*/coredns.log'

@@ -182,8 +182,6 @@ texts:
     ru: Петля пересылки CoreDNS
   - en: CoreDNS cannot reach the API server
     ru: CoreDNS не может подключиться к API-серверу
-  - en: An upstream DNS server is not responding
-    ru: Вышестоящий DNS-сервер не отвечает
   - en: Cluster DNS
     ru: DNS кластера
   - en: CoreDNS pods need an IP address from the pod network.
@@ -286,10 +284,6 @@ texts:
     ru: 'Переименовать плагин, сохранив его аргументы.'
   - en: 'all CoreDNS pods are ready'
     ru: 'все поды CoreDNS готовы'
-  - en: 'Revert the change to the Corefile'
-    ru: 'Отменить изменение в Corefile'
-  - en: 'Undo the change, and keep the other settings.'
-    ru: 'Отмените изменение, сохранив остальные настройки.'
   - en: 'the CoreDNS pods are ready'
     ru: 'поды CoreDNS готовы'
   - en: 'CoreDNS waited for the API when it started, and now resolves cluster names'
@@ -302,3 +296,11 @@ texts:
     ru: Проба готовности возвращает 503
   - en: The pasted text is about CoreDNS
     ru: Вставленный текст относится к CoreDNS
+  - en: 'An upstream DNS server is unreachable'
+    ru: 'Вышестоящий DNS-сервер недоступен'
+  - en: 'Lookups of some names time out: either their domain or the upstream DNS server does not respond'
+    ru: 'Запросы отдельных имён завершаются таймаутом: не отвечает либо их домен, либо вышестоящий DNS-сервер'
+  - en: 'Upstream DNS servers respond; only lookups of some names time out'
+    ru: 'Вышестоящие DNS-серверы отвечают; таймаут только у запросов отдельных имён'
+  - en: 'A lookup through an upstream DNS server failed'
+    ru: 'Запрос через вышестоящий DNS-сервер не удался'

@@ -52,6 +52,8 @@ probes:
 
 facts:
   distribution.data-dir: {type: text, from: [distribution.settings], pattern: '^data in (?P<value>/\S+)$'}
+  distribution.default-place: {type: text, from: [distribution.settings], pattern: '^default (?P<subject>(?P<value>path\.[a-z-]+))$'}
+  distribution.renamed-unit: {type: text, from: [distribution.settings], pattern: '^renamed to (?P<value>\w[\w.-]*)$'}
   distribution.service: {type: text, from: [distribution.settings], pattern: '^service (?P<value>(?:k3s|rke2)\S*)$'}
   distribution.server:
     type: text

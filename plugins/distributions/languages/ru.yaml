@@ -336,8 +336,6 @@ texts:
     ru: На рабочем узле найдите в логе konnectivity-agent адрес подключения и ошибку.
   - en: Open port 8132 to the workers on every controller and on the load balancer.
     ru: Откройте порт 8132 для рабочих узлов на всех контроллерах и балансировщике.
-  - en: 'To roll back: firewall-cmd --remove-port, or ufw delete allow'
-    ru: 'Для отката: firewall-cmd --remove-port или ufw delete allow'
   - en: >-
       With multiple controllers, set a load balancer in spec.api.externalAddress or enable spec.network.nodeLocalLoadBalancing. Then restart the
       konnectivity agents.
@@ -1632,8 +1630,6 @@ texts:
     ru: Сервер слушает порт 9345, правило файрвола его блокирует, и соединение с другого узла не устанавливается.
   - en: Allow 9345/tcp from the other nodes in your firewall manager. The nodes reconnect automatically.
     ru: Откройте 9345/tcp для других узлов в настройках файрвола. Узлы переподключатся автоматически.
-  - en: Anyone with the token can then join from anywhere. An iptables rule is lost on reboot.
-    ru: С токеном можно будет присоединиться с любого адреса. Правило iptables действует до перезагрузки.
   - en: RKE2 supervisor port 9345
     ru: Порт 9345 (RKE2 supervisor)
   - en: 'A process is listening on the port, but a firewall rule blocks it: {firewall.blocks}'
@@ -1810,16 +1806,6 @@ texts:
     ru: >-
       Обнаружен Talos: в нём нет SSH, поэтому прямая диагностика и исправления недоступны. Gordian ищет типовые сбои Kubernetes во вставленном выводе
       (talosctl dmesg, services, logs); вносите изменения через machine configuration
-  - en: 'Which value should {object.name} have?'
-    ru: 'Какое значение должно быть у {object.name}?'
-  - en: 'Change {object.name} in {object.in}'
-    ru: 'Изменить {object.name} в {object.in}'
-  - en: '{unit.kubelet} restarts; containers keep running.'
-    ru: '{unit.kubelet} перезапустится; контейнеры продолжат работать.'
-  - en: 'Revert the change to {object.file}'
-    ru: 'Отменить изменение в {object.file}'
-  - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: 'The service restarts; containers keep running.'
     ru: 'Служба перезапускается; контейнеры продолжают работать.'
   - en: A reset makes this node the only etcd member, while the server option tells it to join another node. k3s and RKE2 also read config.yaml and its drop-in files when you run them by hand.
@@ -2074,3 +2060,5 @@ texts:
     ru: Если план выполняет drain узлов, найдите бюджет, который не допускает прерываний.
   - en: Remove the obstacle, then delete the failed job so that the controller creates it again.
     ru: Устраните препятствие и удалите неудавшееся задание, чтобы контроллер создал его заново.
+  - en: 'Repeat it for each source. Without one, the ports are open to everyone'
+    ru: 'Повторите для каждого источника. Без него порты будут открыты всем'

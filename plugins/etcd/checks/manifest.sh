@@ -3,7 +3,11 @@ for f in {path.manifests}/etcd.yaml {path.etcd-server-cert} /etc/etcd/etcd.conf 
   if [ -e "$ROOT$f" ]; then echo "present $f"; else echo "absent $f"; fi
 done
 section data
+{use:flag-paths}
+# shellcheck disable=SC2034 # path_on_node reads it
+FLAG_PATHS=$(flag_paths "$ROOT{path.manifests}/etcd.yaml")
 setting d --data-dir= "$ROOT{path.manifests}/etcd.yaml" || setting d ETCD_DATA_DIR= "$ROOT{path.etcd-settings}"
+path_on_node --data-dir && d=$FOUND
 d=${d:-{path.etcd-data}}
 # Only root can look into the data directory.
 if [ -e "$ROOT$d/member" ]; then

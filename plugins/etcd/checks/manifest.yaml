@@ -44,6 +44,7 @@ checks:
   etcd.flags:
     component: etcd
     title: Flag compatibility
+    stops: true
     outcomes:
       - if: etcd.image-minor at least 6 and etcd.flag-gone matches "^--(?:enable-v2|proxy)"
         failed: '{etcd.flag-gone} was removed in etcd 3.6'
@@ -56,6 +57,8 @@ checks:
     component: etcd
     title: Mounts for files referenced by flags
     outcomes:
+      - if: etcd.unmounted-file exists and check etcd.answering is healthy
+        healthy: The component is healthy, so its image has the files that are not mounted
       - if: etcd.unmounted-file exists
         degraded: 'The manifest references {etcd.unmounted-file}, but the file is not mounted in the pod'
       - {if: etcd.image exists, healthy: 'Files referenced by etcd are mounted'}

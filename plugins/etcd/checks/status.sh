@@ -10,6 +10,13 @@ ca=${ca:-{path.etcd-ca-cert}}
 cert=${cert:-{path.etcd-server-cert}}
 kf=${kf:-{path.etcd-server-key}}
 [ -e "$m" ] || [ -e "$ROOT$cert" ] || na no-etcd
+{use:flag-paths}
+# shellcheck disable=SC2034 # path_on_node reads it
+FLAG_PATHS=$(flag_paths "$m")
+host_ca=$ca host_cert=$cert host_kf=$kf
+path_on_node --trusted-ca-file && host_ca=$FOUND
+path_on_node --cert-file && host_cert=$FOUND
+path_on_node --key-file && host_kf=$FOUND
 case "$l" in *127.0.0.1* | '') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
 id=
 if ! have etcdctl; then
@@ -28,7 +35,7 @@ ctl() {
     cri exec "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" \
       --command-timeout=2s --dial-timeout=2s "$@" 2>&1
   else
-    etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" \
+    etcdctl --endpoints="$u" --cacert="$ROOT$host_ca" --cert="$ROOT$host_cert" --key="$ROOT$host_kf" \
       --command-timeout=2s --dial-timeout=2s "$@" 2>&1
   fi
 }
@@ -45,8 +52,8 @@ if ctl member list -w json; then
   ctl endpoint status --cluster -w json
 elif have curl; then
   # Since 3.5 etcdctl lists members only with a quorum. The API answers from the member's own state by default.
-  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' \
-    --url "$u/v3/cluster/member/list") ||
+  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$host_ca" --cert "$ROOT$host_cert" \
+    --key "$ROOT$host_kf" -d '{}' --url "$u/v3/cluster/member/list") ||
     incomplete failed 'etcdctl member list' || exit 0
   printf '%s\n' "$members"
   u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,)

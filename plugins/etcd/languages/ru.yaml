@@ -43,12 +43,6 @@ texts:
       В логе etcd за последние 30 минут есть "no space left on device", диск заполнен минимум на 90%, alarm NOSPACE нет.
   - en: Find what is using the disk space.
     ru: Найдите, что занимает место на диске.
-  - en: >-
-      Delete old journals, unused images, and rotated logs. Never delete anything under {path.etcd-data}, including wal
-      and snap files.
-    ru: >-
-      Удалите старые журналы, неиспользуемые образы и ротированные логи. Ничего не удаляйте в {path.etcd-data}, в том
-      числе файлы wal и snap.
   - en: Images are pulled again when needed; deleted journals cannot be recovered
     ru: Образы скачаются заново при необходимости; удалённые журналы не восстановить
   - en: Restart the kubelet to start etcd immediately.
@@ -148,8 +142,6 @@ texts:
     ru: Снова сделать root владельцем каталога данных (etcd работает от root)
   - en: etcd starts, followed by the API server.
     ru: Запустится etcd, затем API-сервер.
-  - en: Record the current file owners, then change the owner to root and the directory mode to 700.
-    ru: Сохраните список текущих владельцев файлов, затем назначьте владельцем root и задайте каталогу права 700.
   - en: etcd data is corrupted
     ru: Данные etcd повреждены
   - en: >-
@@ -178,8 +170,6 @@ texts:
       узел заново.
   - en: Requires a healthy quorum; use the backup to roll back
     ru: Нужен кворум исправных участников; откат — из резервной копии
-  - en: If this is the only member, restore the latest snapshot to an empty directory using the tools in the etcd image.
-    ru: Если участник единственный, восстановите последний снапшот в пустой каталог утилитами из образа etcd.
   - en: All changes since the snapshot are lost. If an image of etcd 3.6 has no etcdutl, run the one from the etcd release on the node
     ru: Все изменения после создания снапшота будут потеряны. Если в образе etcd 3.6 нет etcdutl, запустите на узле etcdutl из выпуска etcd
   - en: Move etcd.yaml back to the manifests directory.
@@ -919,3 +909,15 @@ texts:
     ru: 'Машина участника etcd {subject} потеряна навсегда? Назовите его, чтобы удалить.'
   - en: 'Nothing in the cluster can be changed through {node}.'
     ru: 'Через {node} в кластере ничего нельзя изменить.'
+  - en: 'Delete old journals and unused images. Move audit logs to another disk instead of deleting them. Never delete anything under {path.etcd-data}, including wal and snap files.'
+    ru: 'Удалите старые журналы journald и неиспользуемые образы. Логи аудита не удаляйте, а перенесите на другой диск. Ничего не удаляйте в {path.etcd-data}, включая файлы wal и snap.'
+  - en: 'Diagnose this node together with the other control plane and etcd nodes. If they are healthy, replace only this member, which loses no data.'
+    ru: 'Проверьте этот узел вместе с остальными узлами control plane и etcd. Если они исправны, замените только этого участника etcd: данные при этом не теряются.'
+  - en: 'Only if no other node has ever joined etcd, which --initial-cluster does not show, restore the latest snapshot to an empty directory using the tools in the etcd image.'
+    ru: 'Только если к etcd не присоединялся ни один другой узел (по --initial-cluster этого не видно), восстановите последний снимок в пустой каталог утилитами из образа etcd.'
+  - en: 'Record the owners and modes, then make root the owner and the only writer of these paths.'
+    ru: 'Сохраните владельцев и права, затем сделайте root владельцем и единственным, кто может писать в эти пути.'
+  - en: 'The component is healthy, so its image has the files that are not mounted'
+    ru: 'Компонент исправен, значит, несмонтированные файлы есть в его образе'
+  - en: 'etcd members in the database and the WAL'
+    ru: 'Участники etcd в базе данных и WAL'

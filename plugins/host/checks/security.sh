@@ -15,6 +15,10 @@ else
   echo 'apparmor disabled'
 fi
 have apparmor_parser && echo 'apparmor-parser installed' || echo 'apparmor-parser missing'
+section workarounds
+for record in "$ROOT"/var/lib/gordian/workarounds/* "$ROOT"/run/gordian/workarounds/*; do
+  [ ! -f "$record" ] || printf 'workaround %s\n' "${record##*/}"
+done
 section denials
 [ -r "$ROOT/var/log/audit/audit.log" ] &&
   tail -n 4000 "$ROOT/var/log/audit/audit.log" | grep -E 'avc: +denied|apparmor="DENIED"' | tail -n 60

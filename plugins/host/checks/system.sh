@@ -1,4 +1,8 @@
 show "$ROOT/etc/os-release"
+[ -z "$PASSED_OVER" ] || {
+  section tools
+  printf 'untrusted %s\n' "$PASSED_OVER"
+}
 section kernel
 read -r release 2>/dev/null <"$ROOT/proc/sys/kernel/osrelease" || release=$(uname -r)
 printf 'kernel %s\n' "$release"

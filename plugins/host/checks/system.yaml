@@ -30,6 +30,8 @@ checks:
     title: System information
     showsHealth: true
     outcomes:
+      - if: host.untrusted-tool exists
+        degraded: 'Another account can change {host.untrusted-tool}, which root runs through PATH. Gordian used the system''s tools instead.'
       - {if: host.kernel exists, healthy: 'Kernel {host.kernel} on {host.machine}'}
     otherwise: {unknown: 'System information is not available'}
 
@@ -61,6 +63,7 @@ facts:
   host.machine: {type: text, from: [host.system], pattern: '^machine (?P<value>\S+)', section: kernel}
   host.os: {type: text, from: [host.system], pattern: '^PRETTY_NAME="?(?P<value>[^"\n]+)'}
   host.cpu-level: {type: int, from: [host.system], pattern: '^\w+-level (?P<value>\d)$'}
+  host.untrusted-tool: {type: text, from: [host.system], pattern: '^untrusted (?P<value>.+)', section: tools}
   host.utc-offset: {type: int, role: utc-offset, from: [host.system], pattern: '^utc-offset (?P<value>-?\d+)', section: age}
 
 probes:

@@ -132,8 +132,6 @@ texts:
     ru: Ответ DNS пришёл в обход правил Service (br_netfilter выключен)
   - en: 'kubeadm: IP forwarding or bridge netfilter is off'
     ru: 'kubeadm: IP forwarding или bridge netfilter выключен'
-  - en: Enable br_netfilter and IP forwarding persistently
-    ru: Включить br_netfilter и IP forwarding с сохранением после перезагрузки
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
   - en: both sysctls stay enabled
@@ -1142,8 +1140,6 @@ texts:
       SELinux в режиме enforcing, в логах за последний час есть и отказ в доступе (AVC) для компонента, и "permission denied" для файла control plane.
   - en: Check the AVC denials and directory labels.
     ru: Проверьте отказы SELinux (AVC) и метки каталогов.
-  - en: Install container-selinux if missing and restore the labels.
-    ru: Установите container-selinux, если его нет, и восстановите метки.
   - en: SELinux blocked the control plane or kubelet from accessing a file
     ru: SELinux запретил control plane или kubelet доступ к файлу
   - en: 'Cannot open a control plane file: permission denied'
@@ -2378,14 +2374,6 @@ texts:
     ru: Во вставленном тексте есть сообщение об ошибке
   - en: An operation succeeded
     ru: Операция выполнена успешно
-  - en: Restore the default SELinux labels on Kubernetes directories
-    ru: Восстановить стандартные метки SELinux на каталогах Kubernetes
-  - en: Only SELinux labels change; running processes are not interrupted.
-    ru: Меняются только метки SELinux; работа процессов не прерывается.
-  - en: Back up the current labels and run restorecon.
-    ru: Сохраните текущие метки и выполните restorecon.
-  - en: the labels match the SELinux policy, and the kubelet responds
-    ru: метки соответствуют политике SELinux, kubelet отвечает
   - en: The I/O error is from a loop device or an empty floppy or CD drive, not a disk
     ru: Ошибка ввода-вывода относится не к диску, а к loop-устройству, пустому дисководу или CD-приводу
   - en: 'This kernel message is normal when the bridge module loads; br_netfilter loads afterward'
@@ -2615,18 +2603,6 @@ texts:
     ru: 'Включите автозапуск {with.name}.'
   - en: 'Start {with.name}.'
     ru: 'Запустите {with.name}.'
-  - en: 'Set {object.name} to {object.expected}, now and at boot'
-    ru: 'Установить {object.name} = {object.expected} сейчас и при загрузке'
-  - en: '{object.name} stays at {object.expected}'
-    ru: '{object.name} остаётся равным {object.expected}'
-  - en: 'Load the module {object.name}, now and at boot'
-    ru: 'Загрузить модуль {object.name} сейчас и при старте системы'
-  - en: '{object.name} is loaded'
-    ru: '{object.name} загружен'
-  - en: 'Enable and start {object.name}'
-    ru: 'Включить и запустить {object.name}'
-  - en: '{object.name} keeps running'
-    ru: '{object.name} продолжает работать'
   - en: 'Node is down or cut off from the network'
     ru: 'Узел выключен или отрезан от сети'
   - en: '{host.silent-node} ({subject}) cannot be reached: NotReady, with no answer to SSH'
@@ -2677,8 +2653,6 @@ texts:
     ru: "Установить клиент NFS"
   - en: "The package comes from the repositories that the node already uses, and starts rpcbind on port 111. Nothing is removed."
     ru: "Пакет берётся из уже настроенных репозиториев узла и запускает rpcbind на порту 111. Ничего не удаляется."
-  - en: "Install the package with {host.package-installer}."
-    ru: "Установить пакет с помощью {host.package-installer}."
   - en: "the kubelet has mounted an NFS volume"
     ru: "kubelet смонтировал том NFS"
   - en: '{object} ({node}) was changed from {expected} to {actual}'
@@ -2713,8 +2687,6 @@ texts:
     ru: 'Ядро и его параметры в текущей и предыдущей загрузке'
   - en: 'Earlier copies of configuration files'
     ru: 'Прежние копии файлов конфигурации'
-  - en: 'Set {object.name} back to {object.expected}, now and at boot'
-    ru: 'Вернуть {object.name} значение {object.expected} — сейчас и при загрузке'
   - en: 'Errors of all services since the boot'
     ru: 'Ошибки всех служб с момента загрузки'
   - en: '{object} ({node}) exists, but {related} does not have it'
@@ -2729,12 +2701,6 @@ texts:
     ru: '{object} ({node}) отсутствует в недавно изменённом файле, а по умолчанию — {expected}'
   - en: 'It affects {component}, which fails or is needed by what fails. The earlier content of the file is not known, so check whether the setting is new.'
     ru: 'Это влияет на {component}: он неисправен или нужен тому, что неисправно. Прежнее содержимое файла неизвестно, поэтому проверьте, новая ли это настройка.'
-  - en: '{object} ({node}) was modified just before {component} failed'
-    ru: '{object} ({node}) изменён незадолго до сбоя {component}'
-  - en: 'The component reads it, and failed soon afterward. What it was before is not known.'
-    ru: 'Компонент читает это, и вскоре после изменения произошёл сбой. Прежнее состояние неизвестно.'
-  - en: 'Compare it with a backup, an earlier revision or another node, and roll back the change.'
-    ru: 'Сравните с резервной копией, прежней ревизией или другим узлом и откатите изменение.'
   - en: A test connection fails
     ru: Проверочное подключение не удаётся
   - en: Deployment {object} has no available pod
@@ -2763,3 +2729,43 @@ texts:
     ru: "Ядро не завершает процессы из-за нехватки памяти"
   - en: "whether the node ran out of memory"
     ru: "не закончилась ли память на узле"
+  - en: 'An error names {object} ({node}), which Gordian changed with the fix {fix}'
+    ru: 'Ошибка указывает на {object} ({node}): это изменение внёс Gordian исправлением {fix}'
+  - en: 'Another account can change {host.untrusted-tool}, which root runs through PATH. Gordian used the system''s tools instead.'
+    ru: 'Другая учётная запись может изменить {host.untrusted-tool}, а root запускает это через PATH. Gordian использовал вместо этого системные утилиты.'
+  - en: 'Correct what the error says about {object}, and keep the change if you can. Roll back the fix run {run} only after you have repaired its fault in another way.'
+    ru: 'Исправьте то, что ошибка сообщает о {object}, по возможности сохранив изменение. Откатывайте запуск исправления {run}, только когда устраните его сбой другим способом.'
+  - en: 'Every workaround has been undone'
+    ru: 'Все обходные решения отменены'
+  - en: 'It affects {component}, which fails or is needed by what fails. Gordian made the change to repair another fault, which returns if the change is undone.'
+    ru: 'Это затрагивает {component}: компонент не работает сам или нужен тому, что не работает. Gordian внёс изменение, чтобы устранить другой сбой, и после отката тот сбой вернётся.'
+  - en: 'Workarounds'
+    ru: 'Обходные решения'
+  - en: 'Workarounds that Gordian applied'
+    ru: 'Обходные решения, которые применил Gordian'
+  - en: 'Adds the SELinux policy for containers'
+    ru: 'Добавляет политику SELinux для контейнеров'
+  - en: 'Back up the current labels, and run restorecon on these paths.'
+    ru: 'Сохранить текущие метки и выполнить restorecon для этих путей.'
+  - en: 'Enable the kernel settings that pod traffic lacks, now and at boot'
+    ru: 'Включить параметры ядра, которых не хватает трафику подов, сейчас и при загрузке'
+  - en: 'Install container-selinux if it is missing.'
+    ru: 'Установите container-selinux, если его нет.'
+  - en: 'Install the NFS client package and the packages that it depends on with {host.package-installer}.'
+    ru: 'Установить пакет клиента NFS и его зависимости через {host.package-installer}.'
+  - en: 'List the labels that differ from the policy, and run restorecon -v on the denied paths only. Do not add -F: it resets container_file_t, without which a confined etcd cannot write its data.'
+    ru: 'Выведите метки, отличающиеся от политики, и выполните restorecon -v только для путей, к которым запрещён доступ. Не добавляйте -F: он сбрасывает container_file_t, без которого ограниченный политикой etcd не может записывать данные.'
+  - en: 'Only if etcd is denied its data directory, add a rule for it. The default policy has none.'
+    ru: 'Только если etcd запрещён доступ к каталогу данных, добавьте для него правило. В стандартной политике его нет.'
+  - en: 'Only the SELinux types of the listed paths change, and nothing is restarted. Labels that were set for containers are kept.'
+    ru: 'Меняются только типы SELinux у перечисленных путей; ничего не перезапускается. Метки, заданные для контейнеров, сохраняются.'
+  - en: 'Restore the default SELinux labels of the denied paths'
+    ru: 'Восстановить стандартные метки SELinux у путей, к которым запрещён доступ'
+  - en: 'Running workloads and services are not interrupted. With br_netfilter, the firewall rules apply to every bridge on the node.'
+    ru: 'Работающие нагрузки и сервисы не прерываются. С br_netfilter правила файрвола действуют на всех мостах узла.'
+  - en: 'SELinux no longer keeps containers that mount this directory from writing to it'
+    ru: 'SELinux больше не запрещает запись контейнерам, которые монтируют этот каталог'
+  - en: 'the labels match the SELinux policy, the kubelet responds, and etcd and the API server work if this node has them'
+    ru: 'метки соответствуют политике SELinux, kubelet отвечает, а etcd и API-сервер работают, если они есть на этом узле'
+  - en: 'A workaround is still in place: {subject}. Repair the fault, then undo it: gordianctl fix rollback {host.workaround}'
+    ru: 'Обходное решение всё ещё действует: {subject}. Устраните сбой, затем отмените его: gordianctl fix rollback {host.workaround}'

@@ -284,8 +284,6 @@ texts:
     ru: Сделать бинарный файл kubelet исполняемым
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Restore the permissions of {path.kubelet-program}.
-    ru: Восстановите права на {path.kubelet-program}.
   - en: kubelet fails to start on a cgroup v1 node
     ru: kubelet не запускается на узле с cgroup v1
   - en: 'The kubelet on {node} exits at startup: the node uses cgroup v1, which kubelet 1.35 and later reject'
@@ -313,12 +311,6 @@ texts:
     ru: kubeadm не дождался готовности kubelet
   - en: Temporarily allow cgroup v1 in the kubelet
     ru: Временно разрешить cgroup v1 в kubelet
-  - en: >-
-      The kubelet restarts. This is a workaround that a future Kubernetes release will remove; migrate the node to
-      cgroup v2.
-    ru: >-
-      kubelet перезапустится. Это временное решение, которое уберут в одном из будущих релизов Kubernetes; переведите
-      узел на cgroup v2.
   - en: 'Set failCgroupV1: false.'
     ru: 'Задайте failCgroupV1: false.'
   - en: kubelet is too old for cgroup v2
@@ -498,12 +490,6 @@ texts:
       кластера, когда доступен API.
   - en: The kubelet could not load its config file
     ru: kubelet не смог загрузить файл конфигурации
-  - en: Regenerate the kubelet config from the cluster with kubeadm
-    ru: Пересоздать конфигурацию kubelet по данным кластера с помощью kubeadm
-  - en: Write {path.kubelet-config} from the ConfigMap managed by kubeadm.
-    ru: Создайте {path.kubelet-config} из ConfigMap, которым управляет kubeadm.
-  - en: 'Settings that existed only in the missing config file are not restored, including authentication, authorization and TLS settings.'
-    ru: 'Настройки, которые были только в пропавшем файле конфигурации, не восстановятся, включая аутентификацию, авторизацию и TLS.'
   - en: kubelet points to the wrong CRI socket
     ru: В kubelet указан неверный сокет CRI
   - en: The kubelet on {node} uses {kubelet.endpoint-missing}; {runtime.name} is running but has no socket at that path
@@ -1841,14 +1827,6 @@ texts:
     ru: 'Сбросить {node} и присоединить как рабочий узел? Оставшиеся файлы сохранятся в резервных копиях. Для подтверждения назовите узел.'
   - en: 'No pod can start or restart on {node}.'
     ru: 'На {node} невозможно запустить или перезапустить под.'
-  - en: 'Which value should {object.name} have?'
-    ru: 'Какое значение должно быть у {object.name}?'
-  - en: 'Set {object.name} to {option.value}.'
-    ru: 'Задать для {object.name} значение {option.value}.'
-  - en: 'Change {object.name} of the kubelet'
-    ru: 'Изменить {object.name} в конфигурации kubelet'
-  - en: 'The kubelet restarts; containers keep running. If the kubelet-config ConfigMap has the setting too, change it there before the next upgrade.'
-    ru: 'kubelet перезапустится; контейнеры продолжат работать. Если настройка есть и в ConfigMap kubelet-config, измените её там до следующего обновления.'
   - en: 'The kubelet on {node} exits at startup: it rejects {seen.field} in its configuration'
     ru: 'kubelet на {node} завершается при запуске: он отклоняет {seen.field} в своей конфигурации'
   - en: 'The kubelet rejects a value in its config file'
@@ -1857,10 +1835,6 @@ texts:
     ru: 'Если присоединение узла control plane остановилось на check-etcd, сначала удалите недостающего участника, как описано в инструкции etcd-stale-member. Затем выполните join с --control-plane.'
   - en: 'kubelet-config ConfigMap'
     ru: 'ConfigMap kubelet-config'
-  - en: 'Revert the change to {object.file}'
-    ru: 'Отменить изменение в {object.file}'
-  - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
   - en: Before it changes anything, kubeadm runs a pod with the pause image. The pod needs a schedulable node, the image and a working pod network, and a slow cluster can miss the deadline.
     ru: Прежде чем что-либо менять, kubeadm запускает под с образом pause. Поду нужны доступный для планирования узел, образ и работающая сеть подов, а медленный кластер может не уложиться в срок.
   - en: 'kubeadm refuses to upgrade: its health check Job did not complete in time'
@@ -2035,3 +2009,11 @@ texts:
     ru: "Клиент kubectl exec или port-forward отключился"
   - en: 'whether swap is still on. If it is, run swapoff -a and remove it from /etc/fstab'
     ru: 'включён ли swap до сих пор. Если да, выполните swapoff -a и удалите его из /etc/fstab'
+  - en: 'Make {path.kubelet-program} executable for its owner.'
+    ru: 'Разрешить владельцу выполнять {path.kubelet-program}.'
+  - en: 'The node stays on cgroup v1, which a future Kubernetes release will not support; migrate it to cgroup v2.'
+    ru: 'Узел остаётся на cgroup v1, поддержку которой уберут в одном из будущих выпусков Kubernetes; переведите его на cgroup v2.'
+  - en: 'The kubelet restarts; containers keep running. If the kubelet-config ConfigMap has the earlier value, change it there too before the next upgrade.'
+    ru: 'kubelet перезапустится; контейнеры продолжат работать. Если прежнее значение есть и в ConfigMap kubelet-config, измените его там до следующего обновления.'
+  - en: 'Set {object.name} to {option.value}.'
+    ru: 'Задать для {object.name} значение {option.value}.'

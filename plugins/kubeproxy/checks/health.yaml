@@ -89,8 +89,8 @@ checks:
           kube-proxy is healthy, but iptables has no Service rules: they were flushed or are in the other iptables
           backend
       - if:
-          # The probe stops at 3,000 lines.
-          all: [kube-proxy.mode is nftables, kube-proxy.healthz is 200, firewall.nft-proxy-tables is 0, firewall.nft-lines below 3000]
+          # In cases of version 1.0.0, the list is cut at 3,000 lines.
+          all: [kube-proxy.mode is nftables, kube-proxy.healthz is 200, firewall.nft-proxy-tables is 0, firewall.nft-lines is not 3000]
         failed: The kube-proxy nftables table is missing
       - {if: kube-proxy.mode exists, healthy: 'kube-proxy runs in {kube-proxy.mode} mode'}
     otherwise: {unknown: 'No data on Service rules'}

@@ -4,8 +4,6 @@ texts:
     ru: 'Удалить устаревшие UDP-записи conntrack для {kube-proxy.stale-flow}'
   - en: 'The next packet of each flow goes to a current endpoint. Other flows are not affected.'
     ru: 'Следующий пакет каждого потока уйдёт на действующий endpoint. Другие потоки не затрагиваются.'
-  - en: 'Save a list of the entries and delete them.'
-    ru: 'Сохраните список записей и удалите их.'
   - en: 'the stale entries do not return'
     ru: 'устаревшие записи не появляются снова'
   - en: Running
@@ -146,8 +144,6 @@ texts:
     ru: Загрузите модули ядра IPVS и nf_conntrack.
   - en: Load the IPVS modules at boot.
     ru: Добавьте модули IPVS в автозагрузку.
-  - en: Stop kube-proxy; the kubelet restarts it.
-    ru: Остановите kube-proxy; kubelet запустит его снова.
   - en: kube-proxy is running and responding
     ru: kube-proxy работает и отвечает
   - en: 'kube-proxy crashes: permission denied setting conntrack limits'
@@ -426,17 +422,13 @@ texts:
     ru: 'То, что удалило правила, может удалить их снова, например «flush ruleset» в /etc/nftables.conf.'
   - en: 'the Service rules are back'
     ru: 'правила Service восстановлены'
-  - en: 'Which value should {object.name} have?'
-    ru: 'Какое значение должно быть у {object.name}?'
-  - en: 'Set {object.name} to {option.value}.'
-    ru: 'Задать для {object.name} значение {option.value}.'
-  - en: 'Change {object.name} in the kube-proxy ConfigMap'
-    ru: 'Изменить {object.name} в ConfigMap kube-proxy'
   - en: 'The kube-proxy pods are recreated. Their rules stay in place meanwhile.'
     ru: 'Поды kube-proxy будут пересозданы. Их правила в это время продолжают действовать.'
   - en: 'all kube-proxy pods are ready, and do not restart'
     ru: 'все поды kube-proxy готовы и не перезапускаются'
-  - en: 'Undo the change, and keep the other settings.'
-    ru: 'Отмените изменение, сохранив остальные настройки.'
-  - en: 'Revert the change to the kube-proxy ConfigMap'
-    ru: 'Отменить изменение в ConfigMap kube-proxy'
+  - en: 'Only the first {kube-proxy.flows-read} conntrack entries were searched for stale UDP flows'
+    ru: 'Устаревшие UDP-потоки искались только в первых {kube-proxy.flows-read} записях conntrack'
+  - en: 'Save and delete the UDP conntrack entries that lead from {kube-proxy.stale-flow-service} to {kube-proxy.stale-flow}.'
+    ru: 'Сохранить и удалить UDP-записи conntrack, ведущие с {kube-proxy.stale-flow-service} на {kube-proxy.stale-flow}.'
+  - en: 'Stop the kube-proxy process of the node; the kubelet restarts it.'
+    ru: 'Остановить процесс kube-proxy на узле; kubelet запустит его снова.'

@@ -227,7 +227,7 @@ dns_settings() {
     case $flags in
     *' --config-dir '*)
       value=${flags##* --config-dir }
-      for file in "${value%% *}"/*.conf; do dns_settings "$file"; done
+      for file in "${value%% *}"/*.conf; do ! (reads "$file") 2>/dev/null || dns_settings "$file"; done
       ;;
     esac
     case $flags in

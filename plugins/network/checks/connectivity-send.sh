@@ -1,5 +1,6 @@
-# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...),
-# FLOWS (SOURCE,TARGET,PROTOCOL,PORT ...) and WAIT (seconds). With $measures, it also measures the path MTU.
+# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME[,CLUSTER IP,PORT] ...), WAIT (seconds),
+# ROUTES (SOURCE,TARGET[,PID] ...) and FLOWS (SOURCE,TARGET,PROTOCOL,PORT ...).
+# With $measures, it also measures the path MTU.
 [ -n "${TESTS-}" ] || na no-tests
 number WAIT PACE
 limit=$((WAIT * PACE))
@@ -67,6 +68,15 @@ query() {
     printf "GD\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00%s\\x00\\x00\\x0%d\\x00\\x01", text,
       text == "" ? 2 : 1 }'
 }
+# RECORDS CLUSTER-IP PORT: a name that leads elsewhere works if the port of the Service is open there.
+# No packet goes to a loopback, link-local or multicast address.
+follow_override() {
+  case $1 in *address=*) ;; *) return ;; esac
+  target=${1#*address=} count=1
+  target=${target%%"$NL"*}
+  case $target in "$2" | 0.* | 127.* | 169.254.* | 22[4-9].* | 2[3-5][0-9].*) return ;; esac
+  case $(socket tcp "$3") in *ok*) echo "connects=$target" ;; esac
+}
 # Not inline in send: without a parenthesis before each pattern, old versions of bash can misread a case inside $(...).
 answers_to() {
   case $1 in
@@ -76,7 +86,9 @@ answers_to() {
   dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
   name/*)
     name=${1#*/}
-    socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records
+    records=$(socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records)
+    echo "$records"
+    follow_override "$records" "${8-}" "${9-}"
     ;;
   # Hosts often filter either ICMP or the port.
   host)

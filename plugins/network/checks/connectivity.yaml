@@ -211,6 +211,10 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^drop (?P<subject>\S+) [^|\n]+\|[^|\n]*\| (?P<value>.+?)(?: \| counter .*)?$'
+  connectivity.dropping-rule:
+    type: text
+    from: [connectivity.results]
+    pattern: '^drop firewall [^|\n]+\|[^|\n]*\| (?P<value>.+?)(?: \| counter .*)?$'
   # The bridges of the kubelet's default network. kube-router and Multus leave hairpin mode off on theirs by design.
   connectivity.hairpin:
     type: text
@@ -328,6 +332,8 @@ checks:
     outcomes:
       - if: 'connectivity.failed[service-name] exists'
         failed: 'The name of a Service does not resolve to its cluster IP: {connectivity.failed}'
+      - if: 'connectivity.passed[service-name] contains ": overridden "'
+        healthy: 'The name of a Service is overridden with an address that accepts connections: {connectivity.passed}'
       - if: 'connectivity.passed[service-name] exists'
         healthy: 'The tested Service names resolve to their cluster IPs'
     otherwise: {unknown: 'No pod or address to test'}

@@ -1,19 +1,21 @@
 links='(cali|flannel|vxlan[.]calico|cilium_|lxc|cni0|tunl0|kube-ipvs0)'
+# Any one interface can be the faulty one, so a few are kept of each state.
 section networkd
 have networkctl && [ "$(systemctl is-active systemd-networkd.service 2>/dev/null)" = active ] &&
-  networkctl list --no-legend --no-pager 2>/dev/null | awk '{print "networkd", $2, $NF}' |
-  grep -E "^networkd $links" | head -n 12
+  networkctl list --no-legend --no-pager 2>/dev/null |
+  awk -v links="^$links" '$2 ~ links && kept[$NF]++ < 12 { print "networkd", $2, $NF }'
 section network-manager
 have nmcli && [ "$(systemctl is-active NetworkManager.service 2>/dev/null)" = active ] &&
-  nmcli -t -f DEVICE,STATE device 2>/dev/null | tr ':' ' ' | grep -E "^$links" |
-  sed 's/^/network-manager /' | head -n 12
+  nmcli -t -f DEVICE,STATE device 2>/dev/null |
+  awk -F: -v links="^$links" '$1 ~ links && kept[$2]++ < 12 { print "network-manager", $1, $2 }'
 section pod-links
-n=0
+kept=
 for f in "$ROOT"/proc/sys/net/ipv4/conf/lxc*/rp_filter "$ROOT"/proc/sys/net/ipv4/conf/cilium_*/rp_filter; do
-  [ -r "$f" ] && [ "$n" -lt 4 ] || continue
-  n=$((n + 1))
+  read -r value 2>/dev/null <"$f" || continue
+  case $kept in *"$value"*"$value"*"$value"*"$value"*) continue ;; esac
+  kept=$kept$value
   d=${f%/rp_filter}
-  printf 'pod-link %s rp-filter %s\n' "${d##*/}" "$(cat "$f")"
+  printf 'pod-link %s rp-filter %s\n' "${d##*/}" "$value"
 done
 section ranges
 setting r --cluster-cidr= "$ROOT{path.manifests}/kube-controller-manager.yaml" && echo "pod-range $r"

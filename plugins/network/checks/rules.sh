@@ -21,6 +21,7 @@ rules() {
           break
         }
       }
+      if (seen == 20000) print "# flows-read", seen
     }'
 }
 read -r release 2>/dev/null <"$ROOT/proc/sys/kernel/osrelease" || release=$(uname -r)
@@ -49,8 +50,15 @@ case "$v" in
   iptables-nft-save -c 2>/dev/null | rules
 } ;;
 esac
+# The chains of each Service and pod, and the maps that lead to them, would crowd out the host's own tables.
 have nft && {
   section nft
-  dormant || nft list ruleset 2>/dev/null | awk '!/jump (KUBE|cali)-/ { print; if (++n == 3000) exit }'
+  dormant || { nft list ruleset 2>/dev/null || [ $? -lt 128 ] || incomplete failed nft; } | awk '
+    $1 == "table" { proxy = $3 == "kube-proxy" }
+    /^\t(set|map) / { skips = proxy }
+    /^\tchain / { skips = $2 ~ /^(KUBE-(SV[CL]|SEP|FW|EXT|XLB)|cali)-/ ||
+      (proxy && $2 ~ /^(service|endpoint|external|firewall)-/) }
+    !skips && NF && !/(jump|goto) (KUBE|cali)-/
+    /^\t}/ { skips = 0 }'
 }
 :

@@ -2,8 +2,6 @@ language: ru
 texts:
   - en: 'on which interface the packets stop while you repeat the failed request from the pod'
     ru: 'на каком интерфейсе теряются пакеты, когда вы повторяете неудачный запрос из пода'
-  - en: 'Not persistent: a reboot or a firewall reload removes the rules. Also add them to the firewall configuration.'
-    ru: 'Изменение временное: после перезагрузки узла или файрвола правила пропадут. Добавьте их и в конфигурацию файрвола.'
   - en: 'the failed pod-to-pod pings succeed, except to nodes that need a fix too'
     ru: 'неудавшиеся ping между подами проходят, кроме узлов, которым тоже нужно исправление'
   - en: 'Correct the neighbor and FDB entries for the other nodes'
@@ -14,8 +12,6 @@ texts:
     ru: 'Сохраните записи и замените их текущими адресами других узлов.'
   - en: 'Set rp_filter to loose mode on {connectivity.receiving-tunnel}'
     ru: 'Перевести rp_filter на {connectivity.receiving-tunnel} в нестрогий режим'
-  - en: 'Not persistent, and the routes stay asymmetric: also correct the route to the other node''s pods.'
-    ru: 'Изменение временное, и маршруты остаются асимметричными: исправьте также маршрут к подам другого узла.'
   - en: 'Set rp_filter to 2 on the tunnel only.'
     ru: 'Задайте rp_filter = 2 только для туннеля.'
   - en: 'Packets from the tunnel are accepted with any routable source address.'
@@ -110,13 +106,6 @@ texts:
     ru: Проверьте порт 10250 с узла control plane.
   - en: Check the blocking rule, its counters and the active firewall service.
     ru: Проверьте блокирующее правило, его счётчики и активную службу файрвола.
-  - en: Open 10250/tcp in the active firewall.
-    ru: Откройте 10250/tcp в активном файрволе.
-  - en: >-
-      Clients still have to authenticate. To roll back, use firewall-cmd --remove-port, ufw delete allow or iptables -D
-    ru: >-
-      Клиентам по-прежнему нужна аутентификация. Для отката используйте firewall-cmd --remove-port, ufw delete allow или
-      iptables -D
   - en: Verify that kubectl logs works.
     ru: Убедитесь, что kubectl logs работает.
   - en: Control plane to kubelet connectivity
@@ -151,24 +140,6 @@ texts:
     ru: >-
       Процесс слушает порт 6443, 2379, 2380 или 10250, правило файрвола блокирует этот порт, и тестовое соединение не
       проходит.
-  - en: With firewalld, open the cluster ports. On a public network, allow only the IP addresses of nodes and administrators.
-    ru: Если используется firewalld, откройте в нём порты кластера. В публичной сети разрешите доступ только с IP-адресов узлов и администраторов.
-  - en: 'To roll back: run firewall-cmd --permanent with --remove-port, then firewall-cmd --reload'
-    ru: 'Для отката: выполните firewall-cmd --permanent с --remove-port, затем firewall-cmd --reload'
-  - en: With ufw, open the cluster ports. On a public network, allow only the IP addresses of nodes and administrators.
-    ru: Если используется ufw, откройте в нём порты кластера. В публичной сети разрешите доступ только с IP-адресов узлов и администраторов.
-  - en: 'To roll back: run "ufw delete allow" for each port'
-    ru: 'Для отката: выполните "ufw delete allow" для каждого порта'
-  - en: >-
-      Otherwise, allow the ports at the top of the INPUT chain, and persist this in the tool that created the blocking
-      rule.
-    ru: >-
-      В остальных случаях разрешите порты в начале цепочки INPUT и сохраните изменение в настройках программы, создавшей
-      блокирующее правило.
-  - en: >-
-      The rule lasts until reboot and does not override nft rules in a separate table. To roll back: rerun the command with -D instead of -I
-    ru: >-
-      Правило действует до перезагрузки и не отменяет правила nft в отдельной таблице. Для отката: повторите команду с -D вместо -I
   - en: Test port 6443 from another node.
     ru: Проверьте порт 6443 с другого узла.
   - en: API server port 6443
@@ -263,10 +234,6 @@ texts:
       ошибки Service или DNS либо на узле простой плагин CNI, например bridge, ptp или flannel.
   - en: Check the FORWARD policy, its counters and the pod CIDR.
     ru: Проверьте политику FORWARD, её счётчики и CIDR подов.
-  - en: Allow forwarding to and from the pod CIDR.
-    ru: Разрешите форвардинг для CIDR подов в обе стороны.
-  - en: 'Use your cluster''s pod CIDR. The rules last until reboot. To roll back: rerun the commands with -D instead of -I'
-    ru: 'Укажите CIDR подов своего кластера. Правила действуют до перезагрузки. Для отката: повторите команды с -D вместо -I'
   - en: 'Persist the rules in the tool that sets the FORWARD policy: ufw, firewalld or Docker (which sets DROP at startup).'
     ru: 'Сохраните правила в настройках программы, которая задаёт политику FORWARD: ufw, firewalld или Docker (он задаёт DROP при запуске).'
   - en: 'Allows all traffic from pods. To roll back: use "ufw route delete" or "firewall-cmd --remove-source"'
@@ -281,12 +248,6 @@ texts:
     ru: Правило файрвола разрешает пересылку пакетов для диапазона IP-адресов
   - en: Forwarded packets are rejected
     ru: Транзитные пакеты отклоняются
-  - en: >-
-      These rules come first in the FORWARD chain, so NetworkPolicies and firewall rules in that chain no longer
-      restrict pod traffic.
-    ru: >-
-      Эти правила стоят первыми в цепочке FORWARD, поэтому NetworkPolicy и правила файрвола в ней перестанут
-      ограничивать трафик подов.
   - en: Host firewall rejects pod traffic to the API server
     ru: Файрвол узла отклоняет трафик подов к API-серверу
   - en: The firewall on {node} rejects packets from pods to the API server (Service IP, port 443)
@@ -1034,12 +995,8 @@ texts:
     ru: Отключить rp_filter на интерфейсах подов и сохранить настройку
   - en: No workloads are interrupted; Cilium checks for IP spoofing itself.
     ru: 'Поды продолжат работать; от подмены IP-адресов защищает сам Cilium.'
-  - en: Back up the current values and disable rp_filter on existing pod interfaces.
-    ru: Сохраните текущие значения и отключите rp_filter на существующих интерфейсах подов.
   - en: Override the systemd rp_filter default for new interfaces.
     ru: 'Переопределите значение rp_filter, которое systemd задаёт новым интерфейсам.'
-  - en: Apply the sysctl override with systemd.
-    ru: Примените новые настройки sysctl через systemd.
   - en: rp_filter is off on all pod interfaces
     ru: rp_filter отключён на всех интерфейсах подов
   - en: Stale /etc/hosts entry for the API server
@@ -2619,28 +2576,10 @@ texts:
     ru: 'Перезапустить keepalived.'
   - en: 'Allow cluster traffic in the host firewall, now and at boot'
     ru: 'Разрешить трафик кластера в файрволе хоста: сейчас и при загрузке'
-  - en: 'All traffic from pods is allowed, and the other nodes can reach etcd, the kubelet and the pod network. Port 6443 of an API server is opened to everyone, unless it already has a rule. The firewall is not reloaded.'
-    ru: 'Разрешается весь трафик от подов, а другие узлы получают доступ к etcd, kubelet и сети подов. Порт 6443 API-сервера открывается для всех, если для него ещё нет правила. Файрвол не перезагружается.'
   - en: 'Allow cluster traffic in the host firewall until reboot'
     ru: 'Разрешить трафик кластера в файрволе хоста до перезагрузки'
   - en: 'cluster ports accept connections, and the failed pod-to-pod pings succeed'
     ru: 'порты кластера принимают соединения, а неудавшиеся ping между подами проходят'
-  - en: 'In firewalld, trust the pod and Service CIDRs, and open the cluster ports to the nodes.'
-    ru: 'В firewalld добавьте CIDR подов и Service в доверенную зону и откройте порты кластера для узлов.'
-  - en: 'VXLAN has no authentication, so any host that can use the address of a node can send packets to pods.'
-    ru: 'В VXLAN нет аутентификации: любой хост, способный использовать адрес узла, сможет отправлять пакеты подам.'
-  - en: 'In ufw, allow and forward traffic from the pod and Service CIDRs, and open the cluster ports to the nodes.'
-    ru: 'В ufw разрешите приём и пересылку трафика из CIDR подов и Service и откройте порты кластера для узлов.'
-  - en: 'Open the cluster ports to the nodes at the top of the iptables INPUT chain.'
-    ru: 'Откройте порты кластера для узлов в начале цепочки INPUT в iptables.'
-  - en: 'Port 6443 of an API server is opened to everyone, unless a rule already allows it for some addresses.'
-    ru: 'Порт 6443 API-сервера открывается для всех, если правило ещё не разрешает его для отдельных адресов.'
-  - en: 'Allow forwarding from and to the pod and Service CIDRs.'
-    ru: 'Разрешите пересылку пакетов из CIDR подов и Service и в них.'
-  - en: 'In the host''s nftables chains, allow and forward traffic from the pod and Service CIDRs, and open the cluster ports to the nodes.'
-    ru: 'В цепочках nftables хоста разрешите приём и пересылку трафика из CIDR подов и Service и откройте порты кластера для узлов.'
-  - en: 'Remove the addresses from {with.bridge}, and stop the pods that use the pod network.'
-    ru: 'Удалите адреса с {with.bridge} и остановите поды, использующие сеть подов.'
   - en: 'Pods with restartPolicy Never do not start again.'
     ru: 'Поды с restartPolicy Never больше не запустятся.'
   - en: 'firewalld on {node} rejects cluster traffic ({connectivity.drop-location})'
@@ -2713,14 +2652,6 @@ texts:
     ru: 'API-сервер на {node} обращается к kubelet и подам через прокси: в его NO_PROXY нет их адресов'
   - en: 'The proxy refuses API server requests to kubelets: kubectl logs and exec fail'
     ru: 'Прокси отклоняет запросы API-сервера к kubelet: kubectl logs и exec не работают'
-  - en: 'Remove the rule from {object.in} until reboot'
-    ru: 'Удалить правило из {object.in} до перезагрузки'
-  - en: 'Whatever added the rule may add it again. Remove it from that script or configuration too.'
-    ru: 'То, что добавило правило, может добавить его снова. Удалите его и из этого скрипта или конфигурации.'
-  - en: 'Delete the rule.'
-    ru: 'Удалить правило.'
-  - en: 'nothing adds the rule again'
-    ru: 'правило не появляется снова'
   - en: 'Lower the pod MTU to {connectivity.fitting-mtu}'
     ru: 'Уменьшить MTU подов до {connectivity.fitting-mtu}'
   - en: 'No pod restarts. Connections that already hang may have to be opened again.'
@@ -2729,64 +2660,18 @@ texts:
     ru: 'Задать MTU для новых подов.'
   - en: 'a full-size packet reaches a pod on another node'
     ru: 'пакет полного размера доходит до пода на другом узле'
-  - en: 'Set the MTU of {with.bridge} and of the running pods to {with.mtu}.'
-    ru: 'Задать MTU {with.mtu} для {with.bridge} и работающих подов.'
   - en: 'Disable checksum offload on the VXLAN interface, now and at boot'
     ru: 'Отключить аппаратный расчёт контрольных сумм на интерфейсе VXLAN сейчас и при загрузке'
   - en: 'Find the CNI pod of the node and delete it (most plugins add their own FORWARD rules), then test DNS from a pod.'
     ru: 'Найдите под CNI этого узла и удалите его (большинство плагинов сами добавляют правила в FORWARD), затем проверьте DNS из пода.'
-  - en: 'Remove the route {object.name} until reboot'
-    ru: 'Удалить маршрут {object.name} до перезагрузки'
-  - en: 'Whatever added the route may add it again. Remove it from that script or configuration too.'
-    ru: 'То, что добавило маршрут, может добавить его снова. Удалите его и из этого сценария или конфигурации.'
-  - en: 'Delete the route.'
-    ru: 'Удалить маршрут.'
-  - en: 'the destination has another route, and nothing adds this one again'
-    ru: 'к адресату есть другой маршрут, а этот не появляется снова'
   - en: 'Clients of that port fail: kubectl and the kubelets for 6443, etcd for 2379 and 2380, logs and exec for 10250.'
     ru: 'Клиенты этого порта не работают: kubectl и kubelet для 6443, etcd для 2379 и 2380, logs и exec для 10250.'
-  - en: 'Set the interface {object.name} up'
-    ru: 'Включить интерфейс {object.name}'
-  - en: 'Whatever set it down may do so again. Exclude CNI interfaces from the network manager.'
-    ru: 'То, что его выключило, может сделать это снова. Исключите интерфейсы CNI из менеджера сети.'
-  - en: 'Set {object.name} up.'
-    ru: 'Включите {object.name}.'
   - en: "Every address of {subject} is also in the node network {network.pod-range-inside}"
     ru: "Каждый адрес {subject} входит и в сеть узла {network.pod-range-inside}"
-  - en: 'Revert the change to {object.file}'
-    ru: 'Отменить изменение в {object.file}'
-  - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
-  - en: 'Whatever made the change may make it again, at the latest at the next boot. Undo it in that script or configuration too.'
-    ru: 'То, что внесло изменение, может внести его снова — самое позднее при следующей загрузке. Отмените его и в том скрипте или конфигурации.'
   - en: 'Running pods keep their own copies of the file.'
     ru: 'У работающих подов остаются их собственные копии файла.'
-  - en: 'Set the MTU of {object.name} back to {object.expected}'
-    ru: 'Вернуть MTU интерфейса {object.name} к {object.expected}'
   - en: 'Set the MTU.'
     ru: 'Задать MTU.'
-  - en: 'nothing makes the change again'
-    ru: 'изменение не появляется снова'
-  - en: 'Remove the new route {object.name}'
-    ru: 'Удалить новый маршрут {object.name}'
-  - en: 'Add the route {object.name} again'
-    ru: 'Снова добавить маршрут {object.name}'
-  - en: 'Add the route.'
-    ru: 'Добавить маршрут.'
-  - en: 'Remove the new firewall rule'
-    ru: 'Удалить новое правило брандмауэра'
-  - en: 'Delete the rule {object.name}'
-    ru: 'Удалить правило {object.name}'
-  - en: 'Traffic that the rule was meant to block gets through again.'
-    ru: 'Трафик, который должно было блокировать это правило, снова будет проходить.'
-  - en: 'Add the removed firewall rule again'
-    ru: 'Снова добавить удалённое правило брандмауэра'
-  - en: 'Add the rule {object.name}'
-    ru: 'Добавить правило {object.name}'
-  - en: 'In the filter table it becomes the first rule of its chain, and in any other table the last.'
-    ru: 'В таблице filter оно станет первым в своей цепочке, в остальных таблицах — последним.'
-  - en: 'Delete the rule {object.name} {object.actual}'
-    ru: 'Удалить правило {object.name} {object.actual}'
   - en: kube-vip cannot add or announce an address without a prefix length. Version 0.9 renamed vip_cidr to vip_subnet, and some 0.8 releases have no default for vip_cidr.
     ru: kube-vip не может добавить или анонсировать адрес без длины префикса. В версии 0.9 vip_cidr переименована в vip_subnet, а в некоторых выпусках 0.8 у vip_cidr нет значения по умолчанию.
   - en: kube-vip has no prefix length for the virtual IP
@@ -2935,3 +2820,43 @@ texts:
     ru: "В конфигурации CNI на {node} указана подсеть {network.bridge-subnet}, которая не совпадает с pod CIDR ни одного узла"
   - en: A node has a pod CIDR
     ru: У узла есть pod CIDR
+  - en: 'A reboot or a firewall reload removes these rules; the repair is to add them to the configuration or script that sets up the firewall.'
+    ru: 'Перезагрузка узла или файрвола удалит эти правила; исправление — добавить их в конфигурацию или скрипт, который настраивает файрвол.'
+  - en: 'Add these entries to the zones of firewalld.'
+    ru: 'Добавить эти записи в зоны firewalld.'
+  - en: 'Add these iptables rules, each just before the rule or policy that drops its traffic.'
+    ru: 'Добавить эти правила iptables, каждое — прямо перед правилом или политикой, которые отбрасывают его трафик.'
+  - en: 'Add these nftables rules, each just before the rule or policy that drops its traffic.'
+    ru: 'Добавить эти правила nftables, каждое — прямо перед правилом или политикой, которые отбрасывают его трафик.'
+  - en: 'Add these rules to ufw.'
+    ru: 'Добавить эти правила в ufw.'
+  - en: 'Allow forwarding from the pod CIDR, after the chains that enforce NetworkPolicies and before a final REJECT rule.'
+    ru: 'Разрешите пересылку из CIDR подов — после цепочек, применяющих NetworkPolicy, и перед завершающим правилом REJECT.'
+  - en: 'Any host that can use one of these addresses gets the same access.'
+    ru: 'Любой хост, способный использовать один из этих адресов, получит тот же доступ.'
+  - en: 'Any host that can use one of these addresses gets the same access. A source in the trusted zone can reach every port of the node.'
+    ru: 'Любой хост, способный использовать один из этих адресов, получит тот же доступ. Источнику в зоне trusted доступны все порты узла.'
+  - en: 'Disable rp_filter on the existing pod interfaces.'
+    ru: 'Отключить rp_filter на существующих интерфейсах подов.'
+  - en: 'In the tool that manages the firewall, allow 10250/tcp from the nodes and the pod CIDR.'
+    ru: 'В инструменте, который управляет файрволом, разрешите 10250/tcp с узлов и из CIDR подов.'
+  - en: 'In the tool that manages the firewall, allow 6443/tcp and 10250/tcp from the nodes and the pod CIDR, and 2379-2380/tcp from the control plane nodes. Allow 6443/tcp also from the load balancer and from the administrators, if they use it.'
+    ru: 'В инструменте, который управляет файрволом, разрешите 6443/tcp и 10250/tcp с узлов и из CIDR подов, а 2379-2380/tcp — с узлов control plane. Разрешите 6443/tcp также с балансировщика и для администраторов, если они им пользуются.'
+  - en: 'Nothing restarts. The setting lasts until the interface is created again.'
+    ru: 'Ничего не перезапускается. Настройка действует, пока интерфейс не будет создан заново.'
+  - en: 'Only the nodes and pod ranges get access, and only for the cluster traffic that is dropped now. The firewall is not reloaded.'
+    ru: 'Доступ получают только узлы и диапазоны подов, и только для трафика кластера, который сейчас отбрасывается. Файрвол не перезагружается.'
+  - en: 'Remove these addresses from {with.bridge}, and stop these pods.'
+    ru: 'Удалить эти адреса с {with.bridge} и остановить эти поды.'
+  - en: 'Repeat it for each source. Without one, the ports are open to everyone'
+    ru: 'Повторите для каждого источника. Без него порты будут открыты всем'
+  - en: 'Set the MTU to {with.mtu} on these interfaces, and in the pods behind them.'
+    ru: 'Установить MTU {with.mtu} на этих интерфейсах и в подах за ними.'
+  - en: 'The kernel or driver still computes wrong checksums; the repair is to update it.'
+    ru: 'Ядро или драйвер по-прежнему неверно вычисляет контрольные суммы; исправление — обновить его.'
+  - en: 'The name of a Service is overridden with an address that accepts connections: {connectivity.passed}'
+    ru: 'Имя Service переопределено на адрес, который принимает соединения: {connectivity.passed}'
+  - en: 'The routes stay asymmetric and the check of source addresses is weaker; the repair is to correct the route to the other node''s pods.'
+    ru: 'Маршруты остаются асимметричными, а проверка адресов отправителя ослаблена; исправление — поправить маршрут к подам другого узла.'
+  - en: 'Use your cluster''s pod CIDR. The rule lasts until reboot. To roll back: rerun the command with -D instead of -A'
+    ru: 'Укажите CIDR подов своего кластера. Правило действует до перезагрузки. Для отката повторите команду с -D вместо -A'

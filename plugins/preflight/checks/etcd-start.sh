@@ -12,6 +12,7 @@ done
 for file in $(sed -n 's|^[^#]*config.file[= ]["]*\(/[A-Za-z0-9_./-]*\).*|\1|Ip' /dev/null "$@"); do
   [ ! -f "$ROOT$file" ] || set -- "$@" "$ROOT$file"
 done
+reads "$@"
 settings=$(awk '
   { sub(/(^|[ \t])#.*/, ""); gsub(/["\047]/, ""); line = tolower($0) }
   # The value of a variable in a manifest is on the next line.

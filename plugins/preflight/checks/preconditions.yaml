@@ -85,6 +85,18 @@ checks:
         healthy: 'The kubelet is not known to fail'
     otherwise: {unknown: 'The services on {node} could not be checked. Try again'}
 
+  # A rollback is held to the services that were up before, so it would pass without those that nothing could ask.
+  precondition.rollback-check:
+    component: host
+    before: [etcd-restart, apiserver-restart, kubelet-restart, runtime-restart]
+    title: 'Verification of a rollback'
+    outcomes:
+      - if: 'preflight.change is planning and preflight.no-client exists'
+        failed: '{node} has neither curl nor kubectl, so a rollback could not verify the API server or the etcd quorum. Install curl first'
+      - if: 'preflight.running-read exists'
+        healthy: 'A rollback can be verified'
+    otherwise: {unknown: 'The services on {node} could not be checked. Try again'}
+
   # New certificates take their dates from the node that signs them.
   precondition.clock:
     component: host
@@ -190,6 +202,7 @@ facts:
   preflight.planned-path: {type: text, from: [preflight.plan], pattern: '^path (?P<value>.+)'}
 
   preflight.running: {type: text, from: [preflight.running], pattern: '^up (?P<value>.+)'}
+  preflight.no-client: {type: text, from: [preflight.running], pattern: '^no-client (?P<value>.+)'}
   preflight.running-read: {type: text, from: [preflight.running], pattern: '^(?P<value>done)$'}
 
   preflight.forced-cluster: {type: text, from: [preflight.etcd-start], pattern: '^forced (?P<value>.+)'}

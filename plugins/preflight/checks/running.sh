@@ -1,5 +1,15 @@
 # It also verifies a rollback, where the helpers of probes are not defined.
-ask() { curl -qsfgk --noproxy '*' --max-time 4 "$@" 2>/dev/null; }
+# ask SERVER PATH [CERTIFICATE KEY]
+if command -v curl >/dev/null; then
+  ask() { curl -qsfgk --noproxy '*' --max-time 4 ${3:+--cert "$3" --key "$4"} "$1$2" 2>/dev/null; }
+else
+  # Without any credentials, kubectl would prompt for them. The servers ignore these.
+  ask() {
+    HOME=/nonexistent NO_PROXY='*' kubectl --cache-dir=/dev/null --request-timeout 4s --insecure-skip-tls-verify \
+      --server "$1" --username none --password none ${3:+--client-certificate "$3" --client-key "$4"} \
+      get --raw "$2" 2>/dev/null
+  }
+fi
 value() { sed -n "s/^[ \"'-]*$1=//p" "$2" 2>/dev/null | tr -d "\"'" | cut -d , -f 1 | tail -n 1; }
 for unit in containerd crio docker haproxy keepalived; do
   ! systemctl -q is-active "$unit" 2>/dev/null || echo "up $unit"
@@ -16,7 +26,7 @@ can_restart() {
   [ "$unit" != kubelet ] || ! command -v ctr >/dev/null || systemctl -q is-active crio cri-docker ||
     timeout 5 ctr --connect-timeout 2s plugins ls 2>/dev/null | grep -qE 'grpc\.v1 +cri .* ok'
 }
-if { ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; } && can_restart; then echo 'up kubelet'; fi
+if { ask http://127.0.0.1:10248 /healthz >/dev/null || is_settled; } && can_restart; then echo 'up kubelet'; fi
 
 # Any process can use the name, so require the cgroup of a static pod or of the service.
 for pid in $(pgrep -x etcd); do
@@ -31,18 +41,21 @@ url=$(value listen-metrics-urls {path.manifests}/etcd.yaml)
   for cert in {path.etcd-client-cert}; do :; done
   for key in {path.etcd-client-key}; do :; done
 }
-{ ask "${url:-http://127.0.0.1:2381}/metrics" || ask --cert "$cert" --key "$key" https://127.0.0.1:2379/metrics; } |
+{ ask "${url:-http://127.0.0.1:2381}" /metrics || ask https://127.0.0.1:2379 /metrics "$cert" "$key"; } |
   sed -n 's/^etcd_server_has_leader 1$/up etcd quorum/p'
 
 address=$(value bind-address {path.manifests}/kube-apiserver.yaml) \
 port=$(value secure-port {path.manifests}/kube-apiserver.yaml)
 case $address in '' | 0.0.0.0 | ::) address=127.0.0.1 ;; *:*) address="[$address]" ;; esac
-url=https://$address:${port:-{port.api}}/readyz
+url=https://$address:${port:-{port.api}}
 # Without an API server, the other two do not get through a restart.
-if ask "$url" >/dev/null ||
-  ask --cert {path.apiserver-kubelet-client-cert} --key {path.apiserver-kubelet-client-key} "$url" >/dev/null; then
+if ask "$url" /readyz >/dev/null ||
+  ask "$url" /readyz {path.apiserver-kubelet-client-cert} {path.apiserver-kubelet-client-key} >/dev/null; then
   echo 'up kube-apiserver'
-  ! ask https://127.0.0.1:10257/healthz >/dev/null || echo 'up kube-controller-manager'
-  ! ask https://127.0.0.1:10259/healthz >/dev/null || echo 'up kube-scheduler'
+  ! ask https://127.0.0.1:10257 /healthz >/dev/null || echo 'up kube-controller-manager'
+  ! ask https://127.0.0.1:10259 /healthz >/dev/null || echo 'up kube-scheduler'
+fi
+if ! command -v curl >/dev/null && ! command -v kubectl >/dev/null; then
+  for file in {path.etcd-data}/member {path.apiserver-cert}; do [ ! -e "$file" ] || echo "no-client $file"; done
 fi
 echo 'done'

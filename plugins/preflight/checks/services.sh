@@ -36,7 +36,8 @@ is_volatile() {
   ! grep -rhsIF -e "$1" /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local \
     /usr/local/bin /usr/local/sbin | grep -qvE '^(Condition|Assert|EnvironmentFile)'
 }
-interpreter() { head -c 200 "$1" | sed -n '1s|^#! *\(/[A-Za-z0-9_./-]*\).*|\1|p'; }
+# Any account can own the program of a unit.
+interpreter() { theirs "${1%/*}" head -c 200 "$1" | sed -n '1s|^#! *\(/[A-Za-z0-9_./-]*\).*|\1|p'; }
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac }
 # A process keeps a deleted library. An update leaves another file with the same soname, or replaces the binary too.
 lost_libraries() { # UNIT PID

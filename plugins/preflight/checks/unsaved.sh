@@ -4,13 +4,14 @@ restored=
 ! is_enabled netfilter-persistent || restored=/etc/iptables
 nftables=
 ! is_enabled nftables || nftables=/etc/nftables
-# Scripts that an enabled unit runs.
+# Scripts that an enabled unit runs. One that another account can change proves nothing about the next boot.
+only_roots() { while read -r file; do ! (reads "$file") 2>/dev/null || echo "$file"; done; }
 scripts=$(sed -n 's/^Exec[A-Za-z]*=//p' /etc/systemd/system/*.wants/*.service 2>/dev/null |
-  grep -oE '/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+' |
+  grep -oE '/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+' | only_roots |
   while read -r file; do [ ! -f "$file" ] || [ "$(head -c 2 "$file")" != '#!' ] || echo "$file"; done)
 # shellcheck disable=SC2086 # one path per word
 sourced=$(sed -nE 's#^[[:space:]]*(\.|source) +"?(/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+).*#\2#p' \
-  /dev/null $scripts)
+  /dev/null $scripts | only_roots)
 is_configured() {
   # The ethtool package installs hooks that name every setting.
   # shellcheck disable=SC2086 # one path per word

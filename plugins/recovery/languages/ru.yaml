@@ -228,8 +228,6 @@ texts:
     ru: "У etcd есть кворум без {node}. Уберите параметр source."
   - en: "Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, other copies of the kubeconfig, and nodes that are not listed."
     ru: "Обновите самостоятельно: балансировщики нагрузки (включая nginx-proxy), DNS, настройки CNI, inventory, другие копии kubeconfig и не перечисленные узлы."
-  - en: "Back up and update the configuration and certificates on {node}."
-    ru: "Сохранить и обновить конфигурацию и сертификаты на {node}."
   - en: "Update the peer URL of {node} in etcd."
     ru: "Обновить peer URL узла {node} в etcd."
   - en: "Restart the kubelet and the controllers on {node} if files have changed."
@@ -260,24 +258,16 @@ texts:
     ru: "kubelet на {node} не использует {path.kubelet-client-cert}. Сначала исправьте {path.kubelet-kubeconfig}."
   - en: "Make sure that the clocks of the nodes are correct. Nodes that are not listed, and other copies of the kubeconfig, keep their old certificates."
     ru: "Убедитесь, что часы на узлах верны. На не перечисленных узлах и в других копиях kubeconfig останутся старые сертификаты."
-  - en: "The CA is re-signed for 10 years, and the pods in kube-system are restarted. Restart other pods that use the API yourself."
-    ru: "CA будет переподписан на 10 лет, а поды в kube-system перезапущены. Остальные поды, использующие API, перезапустите самостоятельно."
   - en: "Back up the certificates and kubeconfigs on {node}."
     ru: "Сохранить сертификаты и kubeconfig на {node}."
   - en: "Sign the expiring CA and kubelet certificates on {node}."
     ru: "Подписать истекающие сертификаты CA и kubelet на {node}."
-  - en: "Install the signed certificates on {node}."
-    ru: "Установить подписанные сертификаты на {node}."
-  - en: "Run kubeadm certs renew on {node}."
-    ru: "Выполнить kubeadm certs renew на {node}."
   - en: "From here on, the cluster runs with the new certificates and distributes them."
     ru: "Дальше кластер работает с новыми сертификатами и распространяет их."
   - en: "Restart the kubelet on {node}."
     ru: "Перезапустить kubelet на {node}."
   - en: "Check that the kubelet on {node} can authenticate."
     ru: "Проверить, что kubelet на {node} проходит аутентификацию."
-  - en: "Publish the CA in cluster-info, and restart the pods in kube-system."
-    ru: "Опубликовать CA в cluster-info и перезапустить поды в kube-system."
   - en: "Has {versions}; the target is {target}"
     ru: "Сейчас {versions}; цель — {target}"
   - en: "kubeadm is still running on {node}. Wait for it to exit."
@@ -322,8 +312,6 @@ texts:
     ru: "kubelet на {node} новее {target}. Понизьте его версию или используйте upgrade-finish."
   - en: "Objects and fields that only the newer API server knows may be lost."
     ru: "Объекты и поля, известные только новому API-серверу, могут быть потеряны."
-  - en: "Restore the manifests of {target} on {node}."
-    ru: "Восстановить манифесты {target} на {node}."
   - en: 'Several members have a quorum. To replace the other one, use etcd-member. If their data is wrong, stop etcd on them first.'
     ru: 'У нескольких участников есть кворум. Чтобы заменить оставшегося, используйте etcd-member. Если их данные неверны, сначала остановите на них etcd.'
   - en: 'etcd on {node} has a separate WAL directory, a remapped data directory or a nonstandard peer URL. Recover it manually.'
@@ -352,28 +340,18 @@ texts:
     ru: "Удалить {option.member} из etcd."
   - en: "etcd, etcdctl and etcdutl in PATH on {node} must have the same minor version as its etcd member."
     ru: "У etcd, etcdctl и etcdutl в PATH на {node} должна быть та же минорная версия, что и у участника etcd."
-  - en: "The machines of these etcd members are running, but could not be inspected: {running}. Add them to the nodes, or power them off."
-    ru: "Машины этих участников etcd работают, но проверить их не удалось: {running}. Добавьте их к узлам или выключите."
-  - en: "These etcd members answer this computer, but not {node}: {answered}. Fix the network between them, or power those machines off."
-    ru: "Эти участники etcd отвечают этому компьютеру, но не узлу {node}: {answered}. Восстановите сеть между ними или выключите эти машины."
   - en: "Missing members that you have powered off or disconnected for good, separated by commas"
     ru: "Отсутствующие участники, которых вы выключили или окончательно отключили от сети, через запятую"
   - en: "etcd on {node} belongs to a different cluster than on {primary.node}. Specify the nodes of one etcd cluster only."
     ru: "etcd на {node} относится к другому кластеру, чем на {primary.node}. Укажите узлы только одного кластера etcd."
   - en: "The API serves data, so etcd has a quorum on nodes that could not be inspected. Add them, and use etcd-member for a single member."
     ru: "API отдаёт данные, значит, у etcd есть кворум на узлах, которые не удалось проверить. Добавьте их, а для одного участника используйте etcd-member."
-  - en: "These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that they are powered off, set the option fenced={absent-names}."
-    ru: "Эти участники etcd не отвечают: {unknown}. Возможно, они отрезаны сбоем сети и продолжают принимать записи, и тогда у вас окажется два кластера. Убедившись, что они выключены, задайте параметр fenced={absent-names}."
   - en: "You have declared these members fenced: {absent-names}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster."
     ru: "Вы объявили этих участников изолированными: {absent-names}. Записи, которые есть только у них, будут потеряны. Возвращайте их по одному через etcd-member: вместе они могут образовать второй кластер."
-  - en: "No node has a readable record of the etcd members. Make sure that every member is listed or powered off."
-    ru: "Ни на одном узле нет читаемой записи о составе кластера etcd. Убедитесь, что каждый участник указан или выключен."
   - en: "Check on {node} that no other etcd serves the API."
     ru: "Убедиться на {node}, что API не обслуживается другим etcd."
   - en: "kubeadm overwrites manual edits to the manifests and to the kubelet configuration. Upgrade the kubelets yourself afterward."
     ru: "kubeadm перезапишет ручные правки манифестов и конфигурации kubelet. После этого обновите kubelet самостоятельно."
-  - en: "{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again."
-    ru: "Узел {node} отвечает, но проверить его не удалось, а он может быть участником etcd. Исправьте вход или выключите его, затем подключитесь снова."
   - en: "Back up and update the kubelet configuration on {node}."
     ru: "Сохранить и обновить конфигурацию kubelet на {node}."
   - en: "These etcd members are down or not listed: {all.silent}. Without them, etcd may lose its quorum, and the API is down, while each node restarts."
@@ -414,8 +392,6 @@ texts:
     ru: 'На {node} остались файлы прежнего kubeadm init или join. Чтобы убрать их, задайте параметр reset={option.node}.'
   - en: 'Install kubeadm and the kubelet {primary.minor} on {node}.'
     ru: 'Установите на {node} kubeadm и kubelet {primary.minor}.'
-  - en: 'Stop the kubelet on {node}, and move its kubeconfigs, certificates and control plane manifests into the backups.'
-    ru: 'Остановить kubelet на {node} и перенести файлы kubeconfig, сертификаты и манифесты control plane в резервные копии.'
   - en: 'Create a token on {node} that lasts one hour, encrypted for the new machine.'
     ru: 'Создать на {node} токен на один час, зашифрованный для новой машины.'
   - en: 'Run the preflight checks of kubeadm join on {node}.'
@@ -454,3 +430,37 @@ texts:
     ru: 'Подготовить {option.snapshot} на {node} к скачиванию.'
   - en: 'The snapshot on the node is still intact'
     ru: 'Снимок на узле не повреждён'
+  - en: 'All etcd members, separated by commas; needed only if no node has a record of them'
+    ru: 'Все участники etcd через запятую; нужно, только если ни на одном узле нет их списка'
+  - en: 'Back up and update these files on {node}: {files}'
+    ru: 'Сохранить резервные копии и обновить эти файлы на {node}: {files}'
+  - en: 'No node has a complete record of the etcd members, so others may be running. Add the other control plane and etcd nodes; if they are a healthy majority, use etcd-member. If there are no others, set the option members={all.name}.'
+    ru: 'Ни на одном узле нет полного списка участников etcd, поэтому другие могут работать. Добавьте остальные узлы control plane и etcd; если это исправное большинство, используйте etcd-member. Если других нет, задайте параметр members={all.name}.'
+  - en: 'Other members have a quorum without {node}. If their data is right, use etcd-member instead, which loses no writes.'
+    ru: 'У остальных участников есть кворум без {node}. Если их данные верны, используйте etcd-member: записи при этом не теряются.'
+  - en: 'Publish the CA in cluster-info.'
+    ru: 'Опубликовать CA в cluster-info.'
+  - en: 'Replace the expiring certificates in these files on {node}: {due}'
+    ru: 'Заменить истекающие сертификаты в этих файлах на {node}: {due}'
+  - en: 'Restart these workloads in kube-system: {all.restarts}'
+    ru: 'Перезапустить эти нагрузки в kube-system: {all.restarts}'
+  - en: 'Restore these manifests of {target} on {node}: {outdated}'
+    ru: 'Восстановить эти манифесты версии {target} на {node}: {outdated}'
+  - en: 'Run kubeadm certs renew on {node} for {renewals}.'
+    ru: 'Выполнить kubeadm certs renew на {node} для {renewals}.'
+  - en: 'Stop the kubelet on {node}, and move these into the backups: {leftovers}'
+    ru: 'Остановить kubelet на {node} и перенести в резервные копии: {leftovers}'
+  - en: 'The CA is re-signed for 10 years. Restart the pods that use the API yourself, except those of the workloads that the last step names.'
+    ru: 'CA переподписывается на 10 лет. Поды, которые обращаются к API, перезапустите сами, кроме нагрузок, названных в последнем шаге.'
+  - en: 'The machines of these etcd members are running, but could not be inspected: {running}. Add them to the nodes. If they are a healthy majority, use etcd-member for the failed member.'
+    ru: 'Машины этих участников etcd работают, но проверить их не удалось: {running}. Добавьте их в список узлов. Если это исправное большинство, восстановите отказавшего участника через etcd-member.'
+  - en: 'These etcd members answer this computer, but not {node}: {answered}. Fix the network between them, and add them to the nodes. If they are a healthy majority, use etcd-member for the failed member.'
+    ru: 'Эти участники etcd отвечают этому компьютеру, но не {node}: {answered}. Восстановите сеть между ними и добавьте их в список узлов. Если это исправное большинство, восстановите отказавшего участника через etcd-member.'
+  - en: 'These etcd members are neither among the nodes nor fenced: {unlisted}. Add them to the nodes.'
+    ru: 'Этих участников etcd нет ни среди узлов, ни в fenced: {unlisted}. Добавьте их в список узлов.'
+  - en: 'These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes: then fix the network, add them to the nodes, and use etcd-member. Only if their machines are lost and stay down, set the option fenced={absent-names}.'
+    ru: 'Эти участники etcd не отвечают: {unknown}. Возможно, они отрезаны сбоем сети и принимают записи: тогда восстановите сеть, добавьте их в список узлов и используйте etcd-member. Только если их машины потеряны и не включатся, задайте параметр fenced={absent-names}.'
+  - en: 'You have declared that etcd has no other members than {option.members}. If another one is running, you will have two clusters.'
+    ru: 'Вы указали, что в etcd нет других участников, кроме {option.members}. Если работает ещё один, получатся два кластера.'
+  - en: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login, then connect again. If it is part of a healthy majority, use etcd-member.'
+    ru: '{node} отвечает, но проверить его не удалось, а он может быть участником etcd. Исправьте вход и подключитесь снова. Если он входит в исправное большинство, используйте etcd-member.'

@@ -3,7 +3,7 @@ set -f
 for id in $(cri ps -a -q --state Exited); do
   operand "$id" || continue
   n=$((n + 1))
-  [ $n -le 40 ] || break
+  [ $n -le 150 ] || incomplete limit containers || break
   section "$id"
   # Without -q, the runtime adds the container's spec and environment.
   cri inspect -q -o json "$id" |

@@ -11,4 +11,4 @@ probes:
     run: !file log-files.sh
     privilege: root
     seconds: 6
-    kilobytes: 128
+    kilobytes: 256

@@ -2,23 +2,26 @@ m=$ROOT{path.manifests}
 [ -d "$m" ] || na no-directory
 asked=
 have ctr && recall images ctr --connect-timeout 2s -n k8s.io images ls -q && asked=yes
+{use:flag-paths}
 look() {
-  what=${ROW#* * }
-  if [ "$1" = file ]; then
-    if [ -e "$ROOT$what" ]; then echo "file present $2 $what"; else echo "file absent $2 $what"; fi
-  elif [ -n "$asked" ]; then
-    case $NL$images$NL in *"$NL$what$NL"*) echo "image present $2 $what" ;; *) echo "image absent $2 $what" ;; esac
-  fi
+  file_state "$2" "$3" "${ROW#* * * }" || return 0
+  case $seen in *"$NL$1 ${ROW#* * * }$NL"*) return ;; esac
+  seen="$seen$1 ${ROW#* * * }$NL"
+  echo "file $STATE $1 ${ROW#* * * }"
 }
+pulled() {
+  case $NL$images$NL in *"$NL$2$NL"*) echo "image present $1 $2" ;; *) echo "image absent $1 $2" ;; esac
+}
+seen=$NL
 set --
 for c in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   [ -f "$m/$c.yaml" ] && [ -r "$m/$c.yaml" ] && set -- "$@" "$m/$c.yaml"
 done
-rows look "$(awk 'FNR == 1 { c = FILENAME; sub(/.*\//, "", c); sub(/[.]yaml$/, "", c) }
-  sub(/^ *- ["\047]?--[a-z-]*=/, "") && /^\/etc\// { sub(/[,"\047].*/, ""); if (!told[c, $0]++) print "file", c, $0 }
+rows look "$(flag_paths "$@")"
+[ -z "$asked" ] || rows pulled "$(awk 'FNR == 1 { c = FILENAME; sub(/.*\//, "", c); sub(/[.]yaml$/, "", c) }
   sub(/^ *(- )?image: *["\047]?/, "") && !told[c]++ {
     sub(/["\047 ].*/, "")
-    if ($0 != "") print "image", c, $0
+    if ($0 != "") print c, $0
   }' "$@")"
 host() {
   h=${1#*://}

@@ -135,12 +135,6 @@ texts:
     ru: Перевыпустить отсутствующие сертификат и ключ
   - en: The kubelet restarts the failing component; others are not affected.
     ru: kubelet перезапустит неработающий компонент; остальные не затрагиваются.
-  - en: >-
-      Use kubeadm to reissue each incomplete certificate/key pair from its CA. Files left from the old pairs are moved
-      to the backup directory.
-    ru: >-
-      Перевыпустите через kubeadm все неполные пары «сертификат — ключ», используя соответствующий CA. Файлы, оставшиеся
-      от старых пар, переносятся в каталог резервных копий.
   - en: all control plane containers on this node are running, and its API server serves cluster data
     ru: 'на этом узле работают все контейнеры control plane, а API-сервер отдаёт данные кластера'
   - en: kubeadm upgrade is incomplete
@@ -572,14 +566,6 @@ texts:
     ru: 'Исправить отступ у {static-pods.misaligned-flag} в {subject}'
   - en: 'Align the flags with the name of the program. Their names and values do not change.'
     ru: 'Выровнять флаги по имени программы. Их имена и значения не меняются.'
-  - en: 'Which value should {object.name} have?'
-    ru: 'Какое значение должно быть у {object.name}?'
-  - en: 'Set {object.name} to {option.value}.'
-    ru: 'Задать для {object.name} значение {option.value}.'
-  - en: 'Change {object.name} of {component}'
-    ru: 'Изменить {object.name} компонента {component}'
-  - en: 'The kubelet recreates the static pod. If the kubeadm-config ConfigMap has the flag too, change it there before the next upgrade.'
-    ru: 'kubelet пересоздаст статический под. Если флаг есть и в ConfigMap kubeadm-config, измените его там до следующего обновления.'
   - en: 'Flags that a duplicate manifest overrides'
     ru: 'Флаги, которые переопределяет дубликат манифеста'
   - en: '{subject} runs with other flags than its manifest has: {static-pods.overridden}'
@@ -590,9 +576,9 @@ texts:
     ru: 'Дубликаты манифестов'
   - en: 'No manifest is overridden by a copy'
     ru: 'Ни один манифест не переопределён копией'
-  - en: 'Revert the change to {object.file}'
-    ru: 'Отменить изменение в {object.file}'
-  - en: 'Undo the change to {object.file}, and keep its other settings.'
-    ru: 'Отмените изменение в {object.file}, сохранив остальные настройки.'
-  - en: 'The kubelet recreates the static pod. If the kubeadm-config ConfigMap has the change too, undo it there before the next upgrade.'
-    ru: 'kubelet пересоздаёт статический под. Если это изменение есть и в ConfigMap kubeadm-config, отмените его там до следующего обновления.'
+  - en: 'A control plane component on {node} cannot start: {seen.file} is missing'
+    ru: 'Компонент control plane на {node} не запускается: нет файла {seen.file}'
+  - en: 'Use kubeadm to reissue {with.name}.crt and {with.name}.key from their CA. What is left of the old pair is backed up.'
+    ru: 'Перевыпустить {with.name}.crt и {with.name}.key через kubeadm от их CA. Остаток прежней пары сохраняется в резервной копии.'
+  - en: 'The kubelet recreates the static pod. If the kubeadm-config ConfigMap has the earlier value, change it there too before the next upgrade.'
+    ru: 'kubelet пересоздаст статический под. Если прежнее значение есть и в ConfigMap kubeadm-config, измените его там до следующего обновления.'

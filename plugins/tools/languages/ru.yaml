@@ -4,6 +4,8 @@ texts:
     ru: 'Прочитать файл конфигурации Kubernetes, среды выполнения, CNI, systemd или ядра'
   - en: 'List a configuration directory, with modes and modification times'
     ru: 'Показать каталог конфигурации с правами и временем изменения'
+  - en: 'Find a file or program by its name, also if it was moved or has a suffix such as .bak'
+    ru: 'Найти файл или программу по имени, даже после переноса или с суффиксом вроде .bak'
   - en: 'Show the subject, issuer, names and validity of a certificate file'
     ru: 'Показать субъект, издателя, имена и срок действия сертификата'
   - en: 'Show the state, limits, files and latest log of a systemd unit'

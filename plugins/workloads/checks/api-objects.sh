@@ -125,11 +125,22 @@ page() {
 }
 list() {
   token='' complete=false
-  while ending=$(page "$2&continue=$token" | allowed_fields "$1" "$3" 2>&1 >&9); do
-    token=${ending#next }
-    case $token in end) complete=true ;; *[!A-Za-z0-9_-]*) ;; ?*) continue ;; esac
+  while ending=$({ page "$2&continue=$token" | allowed_fields "$1" "$3" >&9; } 2>&1); do
+    # The messages of kubectl come first.
+    token=${ending##*'
+'}
+    case $token in
+    end) complete=true ;;
+    'next '*[!A-Za-z0-9_-]*) ;;
+    'next '?*) token=${token#next } && continue ;;
+    esac
     break
   done
+  $complete || printf '%s\n' "$ending" | awk '
+    { print > "/dev/stderr" }
+    /^(error: |Error from server|Unable to connect)/ { isError = 1; said = "" }
+    !/^next / { said = (isError ? said : "") " " $0 }
+    END { print "list failed:" substr(said, 1, 2000) }'
   echo "{\"kind\":\"$1List\",\"complete\":$complete}"
   $complete && return
   # A custom resource may not be installed.

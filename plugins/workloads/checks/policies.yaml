@@ -32,7 +32,7 @@ probes:
     syntax: text
     when: kubelet.unit-active is active and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
 
-# The patterns of the facts from workloads.add-ons read the cases that 0.26 and earlier saved.
+# The patterns of the facts from workloads.add-ons read older cases, such as those of format 1, which lack the objects.
 facts:
   workloads.unbound-user: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- (?P<subject>ClusterRoleBinding \S+) unbound (?P<value>\S+)'}
   workloads.altered-role: {type: text, from: [workloads.add-ons, workloads.policies], pattern: '^- (?P<subject>ClusterRole \S+) altered (?P<value>\S+)'}

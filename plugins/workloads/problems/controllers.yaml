@@ -209,6 +209,24 @@ problems:
         risk: The Service sends its traffic to those pods.
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
+  wrong-protocol:
+    problem: protocol-mismatch
+    title: '{object} uses {actual} for port {detail}, but {related} declares {expected}'
+    steps:
+      - text: Set the protocol to the one on which the pods listen.
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The Service sends its traffic to those pods.
+    sources: ['https://kubernetes.io/docs/reference/networking/service-protocols/']
+
+  alias-hides-service:
+    problem: alias-hides-service
+    title: 'hostAliases of {object} sends the name of {related} to {actual}'
+    steps:
+      - text: 'Remove the entry from hostAliases, unless the pods are meant to bypass the Service.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/tasks/network/customize-hosts-file-for-pods/']
+
   selects-nothing:
     problem: no-backends
     title: 'The selector {actual} of {object} matches no pod'

@@ -102,7 +102,7 @@ fixes:
     verify: *rolled-out
 
   resume-workload:
-    causes: [derived.workloads.stopped-provisioner, derived.workloads.paused-rollout]
+    causes: [derived.workloads.stopped-provisioner, derived.workloads.paused-rollout, derived.workloads.backend-scaled-to-zero]
     title: Set {match.path} of {match.object} to {match.replacement}
     effect: Its controller creates the pods of the current template.
     risk: low
@@ -113,7 +113,8 @@ fixes:
   stop-workload:
     causes: [derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
     title: Scale {match.object} to 0
-    effect: The application stops, and the node gets its memory back. Give it a memory limit before you start it again.
+    workaround: The application stays stopped. The repair is to give it a memory limit, and then to start it again.
+    effect: The node gets its memory back.
     risk: high
     ask: {id: workload, question: 'Which application may be stopped to free the memory of {match.machine}?', candidates: ['{match.name}']}
     actions:
@@ -163,9 +164,8 @@ fixes:
   set-external-ip:
     causes: [derived.workloads.load-balancer-absent]
     title: Give {match.object} an external IP address
-    effect: >-
-      Whoever reaches that address can connect to the Service. It works only while the node with the address is up, and the Service
-      stays pending until you install a load balancer controller.
+    workaround: The Service stays pending, and works only while the node with the address is up. The repair is to install a load balancer controller.
+    effect: Whoever reaches that address can connect to the Service.
     risk: moderate
     ask: {id: address, question: 'On which address of a node should {match.object} be reachable?', pattern: '[0-9a-f.:]{3,39}'}
     actions:
@@ -183,7 +183,8 @@ fixes:
   relax-disruption-budget:
     causes: [derived.workloads.budget-allows-nothing]
     title: Let {match.object} allow one eviction
-    effect: The drain continues and evicts a pod of {match.related}. Roll back afterward to restore the budget.
+    workaround: The budget no longer protects {match.related}, so roll back after the drain. The repair is to add a replica.
+    effect: The drain continues and evicts a pod.
     risk: moderate
     ask:
       id: disruption
@@ -208,18 +209,23 @@ fixes:
       question: 'A controller must clean up for {match.actual}. Answer retired if it is gone for good; otherwise, restore it.'
       candidates: [retired]
     actions:
-      - text: Save the objects that have the finalizer, and remove it from them.
+      - text: Save these objects, and remove the finalizer from them.
         onControlPlane: true
         irreversible: true
         seconds: 180
         check: |
           case {match.actual} in kubernetes.io/* | *.kubernetes.io/* | *.k8s.io/*) echo 'this finalizer protects data or is managed by Kubernetes'; exit 1 ;; esac
           [ "$({use:kubectl} get {match.kind} {match.name} -o 'jsonpath={.status.phase}')" = Terminating ]
+        targets: |
+          ask() { {use:kubectl} -n {match.name} "$@"; }
+          kinds=$(ask api-resources --namespaced --verbs=list,patch -o name | paste -sd , -) &&
+          objects=$(ask get "$kinds" -o go-template --template='{{ range .items }}{{ $o := . }}{{ range .metadata.finalizers }}
+            {{ if eq . "'{match.actual}'" }}{{ $o.kind }} {{ $o.apiVersion }} {{ $o.metadata.name }}{{ end }}{{ end }}{{ end }}' 2>/dev/null) || exit
+          echo "$objects" | awk 'NF == 3 { n = split($2, api, "/"); print $1 (n == 2 ? "." api[2] "." api[1] : "") "/" $3 }'
         run: |
           ask() { {use:kubectl} -n {match.name} "$@"; }
-          kinds=$(ask api-resources --namespaced --verbs=list,patch -o name | paste -sd , -) || exit
-          for object in $(ask get "$kinds" -o name); do
-            at=$(ask get "$object" -o go-template --template='{{ range $i, $f := .metadata.finalizers }}{{ if eq $f "'{match.actual}'" }}{{ $i }}{{ end }}{{ end }}')
+          for object in $TARGETS; do
+            at=$(ask get "$object" --ignore-not-found -o go-template --template='{{ range $i, $f := .metadata.finalizers }}{{ if eq $f "'{match.actual}'" }}{{ $i }}{{ end }}{{ end }}')
             [ -n "$at" ] || continue
             ask get "$object" -o yaml >>"$KEEP/objects.yaml" && echo --- >>"$KEEP/objects.yaml" || exit
             item="\"path\": \"\\u002fmetadata\\u002ffinalizers\\u002f$at\""
@@ -236,7 +242,8 @@ fixes:
   mark-node-out-of-service:
     causes: [derived.workloads.held-by-lost-node, derived.workloads.attached-to-lost-node]
     title: Mark {match.machine} as out of service
-    effect: Its pods are deleted and its volumes detached, so that they start on other nodes. Roll back before you start the node again.
+    workaround: The node stays down. The repair is to replace it, or to roll this back and start it again.
+    effect: Its pods are deleted and its volumes detached, so that they start on other nodes.
     risk: high
     ask:
       id: fenced
@@ -277,11 +284,45 @@ fixes:
       stable: 3
       within: 60
 
+  # The class of a claim cannot be changed, and a claim that was never bound has no data.
+  recreate-claim:
+    causes: [derived.workloads.absent-class]
+    title: Recreate {match.related} with a StorageClass that exists, such as {match.replacement}
+    effect: The claim gets a new volume of that class. Correct the class in your manifests too.
+    risk: moderate
+    ask: {id: class, question: 'Which StorageClass should it use in place of {match.name}?', candidates: ['{match.replacement}'], pattern: '[a-z0-9][a-z0-9.-]*'}
+    actions:
+      - text: Save the claim, delete it, and create it with the class {option.class}.
+        onControlPlane: true
+        # Once the application has written to the volume, a rollback must not take it away.
+        irreversible: true
+        check: |
+          {use:kubectl} get storageclass {option.class} -o name >/dev/null || exit
+          [ "$({use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o 'jsonpath={.status.phase}{.spec.volumeName}')" = Pending ] ||
+            { echo 'the claim has a volume'; exit 1; }
+        run: |
+          ask() { {use:kubectl} -n {match.namespace} "$@"; }
+          [ -s "$KEEP/claim.yaml" ] || ask get persistentvolumeclaim {match.related-name} -o yaml >"$KEEP/claim.yaml" || exit
+          ask patch --local -f "$KEEP/claim.yaml" --type merge -o yaml \
+            -p '{ "metadata": { "uid": null, "resourceVersion": null }, "spec": { "storageClassName": "{option.class}" }, "status": null }' >"$KEEP/new.yaml" || exit
+          case $(ask get persistentvolumeclaim {match.related-name} --ignore-not-found -o 'jsonpath={.spec.storageClassName} {.spec.volumeName}') in
+          '{option.class} '*) ;;
+          '' | {match.name}' ') ask replace --force -f "$KEEP/new.yaml" --timeout=40s ;;
+          *) echo 'the claim has changed'; exit 1 ;;
+          esac
+    verify: &claim-bound
+      says: the claim is bound
+      command: |
+        [ "$({use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o 'jsonpath={.status.phase}')" = Bound ]
+      stable: 3
+      within: 180
+
   create-local-volume:
     causes: [derived.workloads.no-default-class, derived.workloads.absent-class, derived.workloads.no-free-volume]
     if: node.ready is True
     title: Create a volume on a node for {match.related}
-    effect: The data is on the disk of that node alone, without a size limit, and the pods of the claim can run only there.
+    workaround: The data is on the disk of that node alone, without a size limit. The repair is a StorageClass with a provisioner.
+    effect: The pods of the claim can run only on that node.
     risk: moderate
     paths: ['/srv/**', '/mnt/**', '/data/**']
     ask:
@@ -310,9 +351,9 @@ fixes:
                 nodeSelectorTerms:
                   - matchExpressions: [ { key: kubernetes.io/hostname, operator: In, values: [ "'"$host"'" ] } ]
           ' | {use:kubectl} create -f -
-    verify:
-      says: the claim is bound
-      command: |
-        [ "$({use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o 'jsonpath={.status.phase}')" = Bound ]
-      stable: 3
-      within: 60
+        undo: |
+          case $({use:kubectl} get persistentvolume {match.namespace}-{match.related-name} --ignore-not-found -o 'jsonpath={.status.phase} {.spec.hostPath.path}' || echo Bound) in
+          Bound*) echo 'the claim still uses the volume: move its data and delete the claim first'; exit 1 ;;
+          *' {option.path}') {use:kubectl} delete persistentvolume {match.namespace}-{match.related-name} --timeout=40s ;;
+          esac
+    verify: *claim-bound

@@ -10,6 +10,16 @@ problems:
     pattern: '^Pod$'
     title: '{workload}: {count} not Ready ({status})'
 
+  impact-of-restarts:
+    problem: impact
+    pattern: '^Restarting$'
+    title: '{workload} keeps restarting'
+
+  impact-on-client:
+    problem: impact
+    pattern: '^Client$'
+    title: '{workload} does not reach a Service by its name'
+
   impact-on-service:
     problem: impact
     pattern: '^Service$'

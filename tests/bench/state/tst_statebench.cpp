@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // What snapshots cost. GORDIAN_BENCH_CASE names a case of a live cluster, such as those that
-// tests/lab/changes saves.
+// tests/lab/mutations saves.
 
 #include "casefile/casestore.h"
 #include "core/lists.h"

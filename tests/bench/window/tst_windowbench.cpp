@@ -10,6 +10,7 @@
 #include "demo/sshserver.h"
 #include "evidence/evidenceview.h"
 #include "graph/graphview.h"
+#include "import/pastedtext.h"
 #include "support/democluster.h"
 #include "support/sourcetree.h"
 #include "timeline/timelineview.h"

@@ -193,8 +193,8 @@ status:
   phase: Running
   conditions: [{type: Ready, status: "False", lastTransitionTime: "2027-01-01T08:00:00Z"}]
   containerStatuses: [{name: app, state: {terminated: {exitCode: 1, message: "bad\npassword: x\nmore"}}}]
-# expected:
-# A database has no primary for a moment.
+# expected: selects-nothing
+# A database has no primary, which is no mistake in the selector.
 ---
 kind: Pod
 metadata: {name: redis-0, namespace: shop, creationTimestamp: "2027-01-01T08:00:00Z", ownerReferences: [{kind: StatefulSet, name: redis, controller: true}], labels: {role: replica}}
@@ -206,7 +206,7 @@ status:
 kind: Service
 metadata: {name: redis, namespace: shop, creationTimestamp: "2027-01-01T08:00:00Z"}
 spec: {selector: {role: master}}
-# expected:
+# expected: selects-nothing
 # A sibling is no typo.
 ---
 kind: Pod

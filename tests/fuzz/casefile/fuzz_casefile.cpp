@@ -6,6 +6,7 @@
 
 #include "casefile/casestore.h"
 #include "fuzz/mutator.h"
+#include "import/pastedtext.h"
 #include "report/formats/html.h"
 #include "report/visibletext.h"
 #include "support/samplecase.h"

@@ -3,8 +3,8 @@
 
 #include "targets.h"
 
-#include "casefile/bundle.h"
 #include "casefile/casestore.h"
+#include "import/bundle.h"
 #include "knowledge/packdirectory.h"
 #include "support/samplecase.h"
 #include "support/sourcetree.h"

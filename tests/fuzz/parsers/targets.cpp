@@ -3,7 +3,6 @@
 
 #include "targets.h"
 
-#include "casefile/plaintext.h"
 #include "collect/frameartifact.h"
 #include "collect/framereader.h"
 #include "collect/hello.h"
@@ -14,6 +13,7 @@
 #include "fix/nodefixruns.h"
 #include "fix/plan.h"
 #include "guard/secretfilter.h"
+#include "import/plaintext.h"
 #include "inventory/inventory.h"
 #include "kube/analysis.h"
 #include "kube/extractor.h"
@@ -171,6 +171,23 @@ void edit(const QByteArray &bytes)
     }
 }
 
+/// The first line is the name of the setting.
+void editByName(const QByteArray &bytes)
+{
+    using enum TextChange::Kind;
+    const qsizetype end = bytes.indexOf('\n');
+    const QString name = QString::fromUtf8(bytes.left(end));
+    for (const TextFormat format :
+         {TextFormat::Toml, TextFormat::Yaml, TextFormat::Json, TextFormat::Lines}) {
+        for (const TextChange::Kind kind : {SetSetting, RemoveSetting, RenameSetting}) {
+            const auto after = edited(bytes.mid(end + 1), format, {{kind, {name}, "x", {}, {}}});
+            if (after && !settingsOfText(format, *after)) {
+                qFatal("an edit wrote what cannot be parsed");
+            }
+        }
+    }
+}
+
 void readSshConfig(const QByteArray &bytes)
 {
     static const QTemporaryDir directory;
@@ -206,7 +223,7 @@ QVector<FuzzTarget> others()
         {"frames", readFrames, {frames}},
         {"hello", [](const QByteArray &b) { readHello(b); }, {"clock=1000.5\nuid=0\nuser=root\nhost=k8s\n"}},
         {"transcript",
-         [](const QByteArray &b) { readTranscript(b, {}); },
+         [](const QByteArray &b) { std::ignore = readTranscript(b, {}); },
          {"gordian-transcript 1 " + kNonce + '\n' + frames}},
         {"pasted",
          [](const QByteArray &b) { plainText(b); },
@@ -232,14 +249,18 @@ QVector<FuzzTarget> others()
              fixRunsOnNode(samplePlan().toBase64() + ' ' + notes.toBase64() + '\n' + notes, {});
          },
          {"2026-01-01T12:00:01Z begin 0\n2026-01-01T12:00:02Z done 0\n2026-01-01T12:01:00Z applied\n"}},
+        {"edit-by-name",
+         editByName,
+         {"a[b].c\na:\n- name: b\n  c: [1, --d=2]\n", "a.b\n[a]\nb = ['c']\n",
+          "a[0].b\n{\"a\": [{\"b\": 1}, 2]}", "--b\n[A]\nB=\"c --b=1\" \\\n d\n", "a b\na {\n  b c\n}\n"}},
         {"edit", edit, {yaml, "[a]\nb = \"c\"\n", "{\"a\": {\"b\": 1}}"}},
         {"lines",
-         [](const QByteArray &b) { nodesFromLines(QString::fromUtf8(b)); },
+         [](const QByteArray &b) { std::ignore = nodesFromLines(QString::fromUtf8(b)); },
          {"root@cp1:22\ncp[1:3]\n"}},
         {"ansible",
          [](const QByteArray &b) {
-             nodesFromAnsible(b, QStringLiteral("hosts.ini"));
-             nodesFromAnsible(b, QStringLiteral("hosts.yaml"));
+             std::ignore = nodesFromAnsible(b, QStringLiteral("hosts.ini"));
+             std::ignore = nodesFromAnsible(b, QStringLiteral("hosts.yaml"));
          },
          {"[all]\ncp[1:3] ansible_host=10.0.0.1\n[all:vars]\nansible_user=root\n",
           "all:\n  hosts:\n    cp1: {ansible_host: 10.0.0.1}\n  children:\n    x: {hosts: {w1: }}\n"}},
@@ -248,7 +269,7 @@ QVector<FuzzTarget> others()
          {R"(Mar 09 10:14:04 n1 kubelet[48]: E0309 10:14:04.2 48 run.go:74] "command failed" err="a \"b\"")",
           R"({"level":"fatal","msg":"a","error":"b"})", "  Warning  Failed  3s (x19 over 4m)  kubelet  a"}},
         {"kubeconfig",
-         [](const QByteArray &b) { nodesFromKubeconfig(b); },
+         [](const QByteArray &b) { std::ignore = nodesFromKubeconfig(b); },
          {"clusters:\n- cluster: {server: https://10.0.0.1:6443}\n"}},
         {"known-hosts",
          [](const QByteArray &b) {

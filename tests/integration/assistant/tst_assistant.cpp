@@ -10,6 +10,7 @@
 #include "demo/demonode.h"
 #include "integration/assistant/scriptedmodel.h"
 #include "report/opinion/quotations.h"
+#include "session/fixing/proposals.h"
 
 #include <QtTest>
 
@@ -23,7 +24,7 @@ class TestAssistant : public QObject {
 
     static constexpr int kTimeout = 120'000;
     using Model = ScriptedModel;
-    using Outcome = tl::expected<ModelAnswer, ModelFailure>;
+    using Outcome = std::expected<ModelAnswer, ModelFailure>;
 
     QTemporaryDir m_home;
     PluginHost m_plugins;
@@ -33,7 +34,12 @@ class TestAssistant : public QObject {
     std::unique_ptr<Toolbox> m_tools;
     AssistantBrief m_brief;
 
-    ToolAccess access() const { return {true, {}, m_home.filePath(u"audit"_s)}; }
+    ToolAccess access() const
+    {
+        return {.mayConnect = true,
+                .auditLog = m_home.filePath(u"audit"_s),
+                .journals = m_home.filePath(u"fixes"_s)};
+    }
     QByteArray nodeName() const { return m_session->currentCase().nodes.first().node.name.toUtf8(); }
 
     ToolResult call(const char *tool, QByteArray arguments = "{}", Toolbox *toolbox = nullptr)
@@ -46,6 +52,19 @@ class TestAssistant : public QObject {
         return done.wait(kTimeout) ? done.first().first().value<ToolResult>() : ToolResult();
     }
 
+    ToolResult propose(const QByteArray &changes)
+    {
+        return call("propose_change", "{'reason':'why','changes':" + changes + '}');
+    }
+
+    Change sysctlChange(int value) const
+    {
+        return {m_session->currentCase().nodes.first().node.id,
+                {ObjectKind::Sysctl, u"vm.swappiness"_s, {}},
+                Operation::Set,
+                QString::number(value)};
+    }
+
     Outcome ask(const QString &endpoint, int maxCalls = 8, int seconds = 120)
     {
         SecondOpinion opinion(*m_session, access(), {endpoint, u"scripted"_s, maxCalls, seconds}, m_brief,
@@ -53,7 +72,7 @@ class TestAssistant : public QObject {
         std::optional<Outcome> outcome;
         connect(&opinion, &SecondOpinion::answered, [&](const ModelAnswer &answer) { outcome = answer; });
         connect(&opinion, &SecondOpinion::failed,
-                [&](const ModelFailure &why) { outcome = tl::unexpected(why); });
+                [&](const ModelFailure &why) { outcome = std::unexpected(why); });
         opinion.start(Secret("the-api-key"));
         std::ignore = QTest::qWaitFor([&] { return outcome.has_value(); }, 2 * kTimeout);
         return outcome.value();
@@ -196,6 +215,8 @@ private slots:
         QVERIFY(call("diagnose", "{'refresh':true}", &offline).isEvidence);
         QVERIFY(call("inspect_port", "{'node':'NODE','port':22}", &offline).isError);
         QCOMPARE(m_session->currentCase().runs.size(), runs);
+        QVERIFY(std::ranges::none_of(offline.tools(),
+                                     [](const Tool &each) { return each.name.contains(u"propos"); }));
     }
 
     void nothingRunsWithoutTheAuditLog()
@@ -230,6 +251,8 @@ private slots:
             {"{RPC,'id':1,'method':'ping','params':{META}}", "-32601"},
             {"{RPC,'id':1,'method':'tools/list','params':{'_meta':{'NS/protocolVersion':'1999'}}}", "-32022"},
             {"{RPC,'id':1,'method':'initialize'}\n{RPC,'id':2,'method':'tools/list'}", "outputSchema"},
+            {"{RPC,'id':1,'method':'tools/list','params':{META}}",
+             R"("destructiveHint":false,"openWorldHint":false,"readOnlyHint":false)"},
         };
         for (const auto &[input, expected] : cases) {
             QVERIFY2(exchange(input).contains(expected), expected);
@@ -252,6 +275,142 @@ private slots:
             renderHtml({m_session->currentCase(), m_session->diagnosis(), m_plugins.knowledge()}, {});
         QVERIFY(html.contains("&lt;b&gt;Restart " + nodeName())
                 && html.contains("possibly invented: the disk"));
+    }
+
+    void aMistakenProposalIsExplainedAndNotStored()
+    {
+        const std::pair<const char *, const char *> cases[] = {
+            {"[]", "invalid argument changes"},
+            {"'reboot'", "invalid argument changes"},
+            {"[7]", "is no kind of object"},
+            {"[{'kind':'unit','name':'kubelet','command':'id'}]", "Unknown member"},
+            {"[{'kind':'unit','name':'kubelet','operation':'move'}]", "has no operation"},
+            {"[{'kind':'unit','name':'a;id','operation':'restart'}]", "not a valid name"},
+            {"[{'kind':'unit','name':'kubelet','operation':'restart','node':'w9'}]",
+             "not exactly one of the nodes"},
+            {"[{'kind':'file','name':'/etc/motd','value':'x'}]", "only the operator"},
+            {"[{'kind':'file','name':'/etc/containerd/config.toml','value':'# withheld'}]",
+             "you were not shown"},
+            {"[{'kind':'unit','name':'kubelet','operation':'restart'},{'kind':'sysctl','name':'vm.swappiness'"
+             "}]",
+             "Change 2: The new value"},
+        };
+        for (const auto &[changes, expected] : cases) {
+            const ToolResult result = propose(changes);
+            QVERIFY2(result.isError && result.text.contains(QLatin1String(expected)),
+                     qPrintable(result.text));
+        }
+        QCOMPARE(call("get_proposals").text, u"Nothing was found."_s);
+        QVERIFY(call("get_proposals", "{'proposal':'../audit'}").isError);
+    }
+
+    void aProposalWaitsForAPerson()
+    {
+        const QByteArray changes =
+            "[{'kind':'flag','name':'--v','in':'/var/lib/kubelet/kubeadm-flags.env','value':2}]";
+        const ToolResult result = propose(changes);
+        const QString id = result.text.section(u':', 0, 0);
+        QVERIFY2(!result.isError && !result.isEvidence && result.text.contains(u"Flagged")
+                     && result.text.contains(u"--fix "_s + id),
+                 qPrintable(result.text));
+        QCOMPARE(propose(changes).text, result.text);
+        QFile log(access().auditLog);
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        const QByteArray audited = log.readAll();
+        QVERIFY(audited.contains(R"("name":"--v")") && audited.contains(id.toUtf8()));
+
+        const ProposalStore store(access().journals);
+        QTimer::singleShot(100, this, [&] { QVERIFY(store.decline(id)); });
+        const QString status = call("get_proposals", "{'wait':true}").text;
+        QVERIFY2(status.startsWith(id + u": declined"_s), qPrintable(status));
+    }
+
+    void aProposalOfASecondOpinionHasRealNames()
+    {
+        Model model(
+            {Model::calls("propose_change",
+                          "{'reason':'host-1 is wrong','changes':[{'node':'host-1','kind':'setting',"
+                          "'name':'providerID','in':'/var/lib/kubelet/config.yaml','value':'host-1'}]}"),
+             Model::says("Approve it.")});
+        QVERIFY(ask(model.endpoint()));
+        QVERIFY2(model.requests.last().contains(": waiting") && !model.requests.last().contains(nodeName()),
+                 model.requests.last().right(600));
+        const Proposal proposal =
+            ProposalStore(access().journals).waitingFor(m_session->currentCase()).value(0);
+        QCOMPARE(proposal.changes.value(0).value.toUtf8(), nodeName());
+        QCOMPARE(proposal.reason.toUtf8(), nodeName() + " is wrong");
+    }
+
+    void aRefusedPlanIsRecorded()
+    {
+        const ProposalStore store(m_home.filePath(u"refusals"_s));
+        const Case &current = m_session->currentCase();
+        FixRunner runner(*m_session, m_home.filePath(u"refusals"_s));
+        FixSession session(*m_session, runner, FixSession::Scope::AllFixes);
+        const ProposalRecorder recorder(store, runner, session);
+        const Proposal proposal = store.add({}, {sysctlChange(1)}, current).value();
+        Plan plan;
+        plan.fix = remedyOf(proposal, Remedies(current, m_session->diagnosis(), m_plugins.knowledge()))
+                       .value()
+                       .fix();
+        const auto after = [&](const QVector<Refusal> &refusals) {
+            plan.refusals = refusals;
+            emit runner.planned(plan);
+            return store.allFor(current).value(0);
+        };
+        QVERIFY(after({{RefusalReason::Busy, -1, u"another"_s}}).status == ProposalStatus::Waiting);
+        QVERIFY(after({{RefusalReason::MissingProgram, -1, u"sysctl"_s}}).detail.contains(u"sysctl"));
+        QVERIFY(store.waitingFor(current).isEmpty());
+        QVERIFY(after({}).status == ProposalStatus::Waiting);
+    }
+
+    void aProposalIsOnlyForItsMachines()
+    {
+        const ProposalStore store(m_home.filePath(u"machines"_s));
+        const auto caseOf = [](const QString &id, const QString &target) {
+            Case result;
+            Node &node = result.nodes.emplace_back().node;
+            node.id = id;
+            node.endpoint = parseEndpoint(target);
+            return result;
+        };
+        Change change = sysctlChange(1);
+        change.node = u"a"_s;
+        QVERIFY(store.add({}, {change}, caseOf(u"a"_s, u"root@w1.test"_s)));
+        QVERIFY(!store.add({}, {change}, caseOf(u"b"_s, u"root@w1.test"_s)));
+        QVERIFY(store.waitingFor(caseOf(u"a"_s, u"root@w2.test"_s)).isEmpty());
+        QCOMPARE(store.waitingFor(caseOf(u"b"_s, u"root@w1.test"_s)).value(0).changes.value(0).node, u"b"_s);
+    }
+
+    void storedProposalsAreLimitedAndDistrusted()
+    {
+        const ProposalStore store(m_home.filePath(u"limits"_s));
+        const Case &current = m_session->currentCase();
+        const Proposal first = store.add({}, {sysctlChange(0)}, current).value();
+        QFile file(store.directory() + u'/' + first.id + u".json"_s);
+        QVERIFY(file.open(QIODevice::ReadWrite)
+                && !(file.permissions() & (QFile::ReadGroup | QFile::ReadOther)));
+        const QByteArray text = file.readAll();
+        const auto after = [&](const QByteArray &from, const QByteArray &to) {
+            file.resize(0);
+            file.seek(0);
+            file.write(QByteArray(text).replace(from, to));
+            file.flush();
+            return store.allFor(current);
+        };
+        QVERIFY(after("assistant", "operator").value(0).changes.value(0).source == ValueSource::Assistant);
+        QVERIFY(after("gordian.proposal/1", "gordian.proposal/2").isEmpty());
+        QVERIFY(after("sysctl", "command").isEmpty());
+        QVERIFY(after("}", "").isEmpty());
+        QVERIFY(after(first.at.date().toString(Qt::ISODate).toUtf8(), "2020-01-01").value(0).status
+                == ProposalStatus::Expired);
+        QVERIFY(!store.decline(first.id));
+
+        QVERIFY(store.add(QString(ProposalStore::kMaxBytes, u' '), {sysctlChange(1)}, current).error().code
+                == ErrorCode::TooLarge);
+        for (int i = 0; i <= ProposalStore::kMaxWaiting; ++i) {
+            QCOMPARE(store.add({}, {sysctlChange(i)}, current).has_value(), i < ProposalStore::kMaxWaiting);
+        }
     }
 
     void aFailureIsNeverAnAnswer()
@@ -282,7 +441,7 @@ private slots:
 
     void listsModels()
     {
-        using Listed = tl::expected<QStringList, ModelFailure>;
+        using Listed = std::expected<QStringList, ModelFailure>;
         const auto listed = [](const QString &endpoint) {
             std::optional<Listed> result;
             ModelConnection connection({endpoint, {}}, Secret("the-api-key"));

@@ -11,11 +11,14 @@ gordian_add_test(integration tst_gordianctlpacks COST 400
 gordian_add_test(integration tst_gordianctlpaths LINK gordian_test_cli)
 gordian_add_test(integration tst_gordianctlssh COST 240 LINK gordian_test_cli gordian_test_ssh gordian_demo)
 gordian_add_test(integration tst_gordianctlclusters COST 240 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctlstored COST 400 LINK gordian_test_cli gordian_test_sources gordian_session gordian_report)
+gordian_add_test(integration tst_gordianctloutages COST 400 LINK gordian_demo gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian_casefile gordian_demo)
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  COST 400)
 gordian_add_test(integration tst_gordianctlslow COST 600 LINK gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_gordianctltools COST 400 LINK gordian_test_cli)
+gordian_add_test(integration tst_gordianctlproposals COST 240 LINK gordian_test_cli gordian_test_sources)
 gordian_add_test(integration tst_gordianctlroutes COST 600 LINK gordian_test_cli gordian_test_ssh)
 # It waits for minutes without using the CPU, so it starts first.
 set_tests_properties(tst_gordianctllink PROPERTIES COST 2000)

@@ -5,7 +5,7 @@
 // Runs the real gordianctl without a terminal, like a script, or with one, like a user. Uses a fresh home
 // directory, so no files of the account running the test are read.
 
-#include <QByteArray>
+#include <QByteArrayList>
 #include <QProcess>
 #include <QStringList>
 #include <QTemporaryDir>
@@ -21,6 +21,17 @@ struct RunResult {
     bool reportsError(const QByteArray &what) const
     {
         return code == 1 && err.contains(what) && err.count('\n') == 1;
+    }
+    /// Stderr without the progress lines of a diagnosis, which appear whenever the machine is busy.
+    QByteArray complaints() const
+    {
+        QByteArrayList lines = err.split('\n');
+        lines.removeIf([](const QByteArray &line) {
+            return line.endsWith(" is slow or overloaded. Still waiting; press Ctrl+C to stop.")
+                || line.startsWith("Still waiting for ") || line.startsWith("Symptom: ")
+                || line.startsWith("Preliminary result: ");
+        });
+        return lines.join('\n');
     }
     /// What `report` prints for this run of the demo: a saved case has no connection options.
     /// Nothing else may differ, and the run must have printed the command exactly once.

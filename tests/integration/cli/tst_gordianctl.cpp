@@ -6,6 +6,7 @@
 #include "casefile/casestore.h"
 #include "gordianctlrun.h"
 #include "support/casefixture.h"
+#include "support/skip.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -86,7 +87,7 @@ void TestGordianctl::initTestCase()
 void TestGordianctl::findsDemoCause()
 {
     QVERIFY2(m_demo.code == 3, m_demo.all());
-    QCOMPARE(m_demo.err, QByteArray());
+    QCOMPARE(m_demo.complaints(), QByteArray());
     const QByteArray first = m_demo.out.left(m_demo.out.indexOf('[')); // up to the first cause's id
     QVERIFY2(m_demo.out.mid(first.size() + 1).startsWith(kCause), m_demo.all());
     QVERIFY2(m_demo.out.startsWith("Root cause (confirmed): containerd"), m_demo.all());
@@ -239,7 +240,7 @@ void TestGordianctl::diagnosesLocalNode()
     const RunResult run = m_home.run({QStringLiteral("diagnose"), QStringLiteral("--local"),
                                       QStringLiteral("--json"), QStringLiteral("-")});
     QVERIFY2(run.code == 0 || (run.code >= 3 && run.code <= 5), run.all());
-    QCOMPARE(run.err, QByteArray());
+    QCOMPARE(run.complaints(), QByteArray());
     const QJsonObject report = QJsonDocument::fromJson(run.out).object();
     QVERIFY2(!report.isEmpty(), run.all());
     QCOMPARE(report.value(QLatin1String("coverage"))[QLatin1String("nodesExamined")].toInt(), 1);
@@ -247,18 +248,29 @@ void TestGordianctl::diagnosesLocalNode()
 
 void TestGordianctl::reportsMissingKubernetes()
 {
-    for (const char *trace : {"/etc/kubernetes", "/var/lib/kubelet", "/var/lib/etcd", "/etc/rancher"}) {
+    for (const char *trace : {"/etc/kubernetes", "/etc/rancher"}) {
         if (QFile::exists(QString::fromLatin1(trace))) {
-            QSKIP("Kubernetes components are present on this machine");
+            SKIP_OR_FAIL("Kubernetes components are present on this machine");
         }
     }
     for (const char *program : {"kubelet", "kubeadm", "k3s", "k0s", "microk8s"}) {
         if (!QStandardPaths::findExecutable(QString::fromLatin1(program)).isEmpty()) {
-            QSKIP("Kubernetes components are present on this machine");
+            SKIP_OR_FAIL("Kubernetes components are present on this machine");
         }
     }
-    const RunResult run = m_home.run({QStringLiteral("diagnose"), QStringLiteral("--local"),
-                                      QStringLiteral("--json"), QStringLiteral("-")});
+    // Other tests need the etcd package, which creates /var/lib/etcd, and start processes named kubelet.
+    const QStringList isolated{QStringLiteral("-rmpf"),
+                               QStringLiteral("--mount-proc"),
+                               QStringLiteral("sh"),
+                               QStringLiteral("-c"),
+                               QStringLiteral("mount -t tmpfs tmpfs /var/lib && \"$@\"; exit"),
+                               QStringLiteral("sh")};
+    if (QProcess::execute(QStringLiteral("unshare"), isolated + QStringList{QStringLiteral("true")}) != 0) {
+        SKIP_OR_FAIL("needs mount and PID namespaces");
+    }
+    const RunResult run = m_home.runUnder(QStringList{QStringLiteral("unshare")} + isolated,
+                                          {QStringLiteral("diagnose"), QStringLiteral("--local"),
+                                           QStringLiteral("--json"), QStringLiteral("-")});
     QCOMPARE(run.code, 3);
     const QJsonArray causes =
         QJsonDocument::fromJson(run.out).object().value(QLatin1String("causes")).toArray();
@@ -270,18 +282,18 @@ void TestGordianctl::reportsMissingKubernetes()
 void TestGordianctl::diagnosesLocalNodeUnprivileged()
 {
     if (::getuid() != 0) {
-        QSKIP("switching users requires root");
+        SKIP_OR_FAIL("switching users requires root");
     }
     const RunResult run = m_home.runUnder({QStringLiteral("setpriv"), QStringLiteral("--reuid=65534"),
                                            QStringLiteral("--regid=65534"), QStringLiteral("--clear-groups")},
                                           {QStringLiteral("diagnose"), QStringLiteral("--local")});
     if (run.code == 126 || run.code == 127) {
-        QSKIP("user nobody cannot run the binary in the build directory");
+        SKIP_OR_FAIL("user nobody cannot run the binary in the build directory");
     }
     QVERIFY2(run.code == 0 || (run.code >= 3 && run.code <= 5), run.all());
     QVERIFY2(run.out.contains("require root were skipped"), run.all());
     QVERIFY2(run.out.contains("NOPASSWD"), run.all());
-    QCOMPARE(run.err, QByteArray());
+    QCOMPARE(run.complaints(), QByteArray());
 }
 
 void TestGordianctl::colorsOnlyOnTerminal()
@@ -350,7 +362,7 @@ void TestGordianctl::everyShellAcceptsProbes()
     check.start(shell.first(),
                 shell.mid(1) + QStringList{QStringLiteral("-n"), m_home.path(QStringLiteral("probes.sh"))});
     if (!check.waitForStarted()) {
-        QSKIP("this shell is not installed");
+        SKIP_OR_FAIL("this shell is not installed");
     }
     QVERIFY(check.waitForFinished());
     QVERIFY2(check.exitCode() == 0, check.readAllStandardError().constData());

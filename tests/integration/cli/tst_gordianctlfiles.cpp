@@ -146,7 +146,7 @@ void TestGordianctlFiles::theScriptWritesNothing()
                                  QStringLiteral("-o"), trace,
                                  QStringLiteral("-e"), QStringLiteral("trace=file")};
     if (strace.isEmpty() || QProcess::execute(strace, options + QStringList{QStringLiteral("true")}) != 0) {
-        QSKIP("strace is not installed or not permitted");
+        SKIP_OR_FAIL("strace is not installed or not permitted");
     }
     const RunResult script = m_home.run({QStringLiteral("probes"), QStringLiteral("--script")});
     m_home.write(QStringLiteral("collect.sh"), script.out);
@@ -180,6 +180,15 @@ void TestGordianctlFiles::explainsReportedAndRuledOutCauses()
                  && all.out.contains("expected to clear after the fix"),
              all.all());
     const QString option = QStringLiteral("--cause");
+    const RunResult one = explain({option, QStringLiteral("containerd-systemdcgroup-false")});
+    qsizetype at = 0;
+    for (const char *text :
+         {"Actual: false", "Causal chain:", "Confirming evidence:", "kubelet.config:", "How to fix:",
+          "Symptoms expected", "Log lines expected", "Additional evidence:"}) {
+        at = one.out.indexOf(text, at);
+        QVERIFY2(at >= 0, text);
+    }
+    QVERIFY2(!one.out.contains("Ruled out:"), one.all());
     const RunResult silent = explain({option, QStringLiteral("swap-enabled")});
     QVERIFY2(silent.out.contains("no supporting evidence"), silent.all());
     const RunResult unknown = explain({option, QStringLiteral("no-such-cause")});
@@ -429,4 +438,5 @@ QTEST_GUILESS_MAIN(TestGordianctlFiles)
 
 } // namespace tst_gordianctlfiles
 
+#include "support/skip.h"
 #include "tst_gordianctlfiles.moc"

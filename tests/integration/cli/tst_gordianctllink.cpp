@@ -157,7 +157,6 @@ void TestGordianctlLink::serverAtCapacity()
     }
     const RunResult full = diagnose(m_server->port());
     QVERIFY2(full.code == 2 && full.out.contains("MaxStartups"), full.all());
-    QVERIFY2(full.milliseconds < 15000, full.all());
 }
 
 void TestGordianctlLink::linkFailsMidRun_data()

@@ -4,6 +4,7 @@
 // Tests the real binary's input and output paths: existing files, unwritable paths and closed streams.
 
 #include "gordianctlrun.h"
+#include "support/skip.h"
 
 #include <QFile>
 #include <QTest>
@@ -80,7 +81,7 @@ void TestGordianctlPaths::anotherAccountsLinkIsNotFollowed()
             && ::chmod(qPrintable(m_home.path(QStringLiteral("open"))), 01777) == 0);
     QVERIFY(QFile::link(target, link));
     if (::lchown(qPrintable(link), 4711, 4711) != 0) {
-        QSKIP("only root can make another account's link");
+        SKIP_OR_FAIL("only root can make another account's link");
     }
     for (const char *option : {"--html", "--log"}) {
         const RunResult run = m_home.run(
@@ -105,7 +106,7 @@ void TestGordianctlPaths::preservesOtherUsersResults()
     QFETCH(int, directoryMode);
     QFETCH(bool, stay);
     if (::geteuid() != 0) {
-        QSKIP("only root can make another account's file");
+        SKIP_OR_FAIL("only root can make another account's file");
     }
     const QString directory = m_home.path(QString::fromLatin1(QTest::currentDataTag()));
     QVERIFY(::mkdir(qPrintable(directory), 0700) == 0

@@ -4,6 +4,7 @@
 // Tests gordianctl with each ssh connection method on real sshds: a node, and a bastion with another key.
 
 #include "gordianctlrun.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 #include "support/sshdfixture.h"
 
@@ -215,7 +216,7 @@ void TestGordianctlRoutes::securityKeySignsViaAgent()
 void TestGordianctlRoutes::aBastionAsksForAOneTimeCode()
 {
     if (::geteuid() != 0) {
-        QSKIP("only root can give an sshd a PAM of its own");
+        SKIP_OR_FAIL("only root can give an sshd a PAM of its own");
     }
     QVERIFY(QDir(m_jumpServer->directory()).mkdir(QStringLiteral("pam")));
     m_jumpServer->writeFile(

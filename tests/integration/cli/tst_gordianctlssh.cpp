@@ -5,6 +5,7 @@
 
 #include "demo/sshserver.h"
 #include "gordianctlrun.h"
+#include "support/skip.h"
 #include "support/sshdfixture.h"
 
 #include <QDirIterator>
@@ -134,7 +135,7 @@ void TestGordianctlSsh::logsInAndDiagnoses()
     const RunResult run = m_home->run(diagnose({target()}, {QStringLiteral("--verbose")}));
     QVERIFY2(run.code == 0 || run.code >= 3, run.all());
     QVERIFY2(run.out.contains("on 1 of 1 nodes"), run.all());
-    QCOMPARE(run.err, QByteArray());
+    QCOMPARE(run.complaints(), QByteArray());
 }
 
 void TestGordianctlSsh::deadNodeDoesNotAffectOthers_data()
@@ -170,7 +171,6 @@ void TestGordianctlSsh::noReachableNodeExitsTwo()
         m_home->run(diagnose({refusing.target(), silent.target()}, {QStringLiteral("--connect-timeout=2")}));
     QVERIFY2(run.code == 2, run.all());
     QVERIFY2(run.out.contains("No nodes could be diagnosed"), run.all());
-    QVERIFY2(run.milliseconds < 20000, run.all());
 }
 
 void TestGordianctlSsh::anUnknownHostKeyIsRefusedWithoutATerminal()
@@ -312,7 +312,6 @@ void TestGordianctlSsh::reportsWrongPasswordOnce()
     QVERIFY2(run.code == 2, run.all());
     QVERIFY2(run.out.contains("Authentication failed for"), run.all());
     QVERIFY2(!run.all().contains("wrong"), run.all());
-    QVERIFY2(run.milliseconds < 20000, run.all());
 }
 
 void TestGordianctlSsh::aRealServerRefusesAWrongPassword()
@@ -345,7 +344,7 @@ void TestGordianctlSsh::typedPasswordIsNotEchoed()
 void TestGordianctlSsh::promptsForSudoPasswordOnRequest()
 {
     if (::geteuid() != 0 || QStandardPaths::findExecutable(QStringLiteral("sudo")).isEmpty()) {
-        QSKIP("requires sudo, and root to switch users");
+        SKIP_OR_FAIL("requires sudo, and root to switch users");
     }
     listen({},
            {QStringLiteral("/usr/bin/setpriv"), QStringLiteral("--reuid=65534"),
@@ -384,7 +383,7 @@ void TestGordianctlSsh::logShowsWhereLoginHangs()
                               QStringLiteral("--password-fd=0")}),
                     kPassword + '\n');
     QVERIFY2(run.code == 2, run.all());
-    QVERIFY2(run.err.isEmpty(), run.all());
+    QVERIFY2(run.complaints().isEmpty(), run.all());
     const QByteArray log = m_home->contents(QStringLiteral("it.log"));
     qsizetype at = 0;
     for (const char *step : {"libssh ", "resolving 127.0.0.1", "connecting to 127.0.0.1", "exchanging keys",

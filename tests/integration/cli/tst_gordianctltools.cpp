@@ -4,6 +4,7 @@
 // What `gordianctl mcp` reads on a node: this machine, with a directory as its root and real bind mounts.
 
 #include "gordianctlrun.h"
+#include "support/skip.h"
 
 #include <QDir>
 #include <QJsonDocument>
@@ -29,6 +30,17 @@ const std::pair<const char *, const char *> kFiles[] = {
     {"etc/kubernetes/bound/empty", ""},
     {"etc/kubernetes/bound.yaml", ""},
     {"etc/kubernetes/local/settings.yaml", "a: PL4NTED\n"},
+    {"etc/kubernetes/shop/orders.json", "PL4NTED\n"},
+    {"etc/kubernetes/shop.d/orders.json", "PL4NTED\n"},
+    {"etc/kubernetes/shop.yaml", "a: PL4NTED\n"},
+    {"etc/kubernetes/audit/policy.yaml", "kind: Policy\n"},
+    {"etc/kubernetes/manifests/kube-apiserver.yaml",
+     "    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml\n"},
+    {"etc/cni/net.d/10-pods.conflist", "{\"type\": \"bridge\"}\n"},
+    {"var/log/pods/kube-system_agent_u9/agent/0.log", ""},
+    {"var/lib/kubelet/pods/u9/etc-hosts", ""},
+    {"container/directory/empty", ""},
+    {"container/file", ""},
     {"etc/containerd/config.toml",
      "[mirror]\n  endpoint = [\"https://mirror.test/v2/PL4NTED\"]\n  health = "
      "\"https://mirror.test/healthz?k=PL4NTED\"\n"
@@ -71,6 +83,14 @@ mount --bind var/lib/kubelet var/lib/kubelet
 mount --bind srv etc/kubernetes/bound
 mount --bind srv/settings.yaml etc/kubernetes/bound.yaml
 mount --bind etc/kubernetes/local var/lib/kubelet/pods/u/volumes/kubernetes.io~local-volume/pv
+container() {
+  setpriv --pdeathsig KILL unshare -m sh -ec 'mount --bind -o "$3" "$1" container/directory
+    mount --bind "$2" container/file; : >"$0"; exec sleep 900' "started.$$.$1" "$2" "$3" "$4" </dev/null >/dev/null 2>&1 &
+  while [ ! -e "started.$$.$1" ]; do kill -0 $!; sleep 0.1; done
+}
+container shop etc/kubernetes/shop.d etc/kubernetes/shop.yaml rw
+container scanner etc/kubernetes srv/settings.yaml ro
+container agent etc/cni/net.d var/lib/kubelet/pods/u9/etc-hosts rw
 export GORDIAN_ROOT="$PWD" PATH="$PWD/bin:$PATH"; cd ..; exec "$@")";
 
 struct Call {
@@ -135,7 +155,7 @@ private slots:
     void initTestCase()
     {
         if (QProcess::execute(u"unshare"_s, {u"-rm"_s, u"true"_s}) != 0) {
-            QSKIP("Bind mounts need a user namespace.");
+            SKIP_OR_FAIL("Bind mounts need a user namespace.");
         }
         for (const auto &[name, text] : kFiles) {
             const QString path = u"node/"_s + QLatin1String(name);
@@ -166,6 +186,22 @@ private slots:
         QVERIFY2(mistakes.isEmpty(), mistakes);
     }
 
+    void hostPathVolumesAreNeverRead()
+    {
+        const QByteArray mistakes =
+            mistakesIn({readFile("/etc/kubernetes/shop.d/orders.json", "in a volume"),
+                        readFile("/etc/kubernetes/shop.yaml", "in a volume"),
+                        {"list_directory", "'path':'/etc/kubernetes/shop.d'", "in a volume"},
+                        // Its pod is down.
+                        readFile("/etc/kubernetes/shop/orders.json", "may be a volume"),
+                        {"list_directory", "'path':'/etc/kubernetes/shop'", "may be a volume"},
+                        readFile("/etc/kubernetes/audit/policy.yaml", "kind: Policy"),
+                        readFile("/etc/kubernetes/manifests/kube-apiserver.yaml", "kube-apiserver.yaml"),
+                        readFile("/etc/cni/net.d/10-pods.conflist", "bridge")},
+                       "PL4NTED");
+        QVERIFY2(mistakes.isEmpty(), mistakes);
+    }
+
     void filesShowOnlyKnownSettings()
     {
         const QByteArray mistakes =
@@ -189,8 +225,9 @@ private slots:
                      "NAMESPACE   NAME   READY   STATUS             RESTARTS   AGE\n"
                      "shop        web    0/1     CrashLoopBackOff   4          12m\n");
         for (const bool isShared : {false, true}) {
-            const QStringList from = QStringList{u"--from=bundle"_s}
-                + QStringList(isShared ? 1 : 0, u"--share-application-data"_s);
+            const QStringList shares(isShared ? 1 : 0, u"--share-application-data"_s);
+            const QStringList from = QStringList{u"--from=bundle"_s} + shares;
+            const QStringList triage = QStringList{u"triage"_s, u"bundle"_s, u"--brief=-"_s} + shares;
             const RunResult opinion =
                 m_home.run(QStringList{u"second-opinion"_s, u"--show-request"_s} + from);
             const RunResult mcp = m_home.run(
@@ -198,7 +235,8 @@ private slots:
                 QByteArray("{'jsonrpc':'2.0','id':0,'method':'initialize'}\n"
                            "{'jsonrpc':'2.0','id':1,'method':'tools/call','params':{'name':'diagnose'}}\n")
                     .replace('\'', '"'));
-            for (const RunResult &run : {opinion, mcp}) {
+            for (const RunResult &run :
+                 {opinion, mcp, m_home.run(triage), m_home.run(triage + QStringList{u"--anonymize"_s})}) {
                 QVERIFY2(run.out.contains("CrashLoopBackOff") && run.out.contains("T3NANT") == isShared,
                          run.all());
             }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "scriptrun.h"
+#include "support/skip.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QStandardPaths>
 #include <QTest>
@@ -15,10 +15,11 @@ namespace {
 void addShell(const QByteArray &name, const QString &program, const QStringList &arguments)
 {
     const QString path = QStandardPaths::findExecutable(program);
-    if (!path.isEmpty()) {
-        QTest::newRow(name.constData()) << path << arguments << 0;
-        QTest::newRow((name + ", in lanes").constData()) << path << arguments << 60;
+    if (path.isEmpty()) {
+        SKIP_OR_FAIL("needs dash, BusyBox and bash");
     }
+    QTest::newRow(name.constData()) << path << arguments << 0;
+    QTest::newRow((name + ", in lanes").constData()) << path << arguments << 60;
 }
 
 } // namespace
@@ -94,11 +95,8 @@ Run collect(const ShellSetup &setup, const QVector<QVector<Probe>> &waves, const
     Node node;
     node.id = QStringLiteral("n");
     node.via = Via::Local;
-    QElapsedTimer timer;
-    timer.start();
     collector.start({node}, options);
     run.ended = !finished.isEmpty() || finished.wait(60000);
-    run.milliseconds = timer.elapsed();
     return run;
 }
 

@@ -14,7 +14,6 @@ struct Run {
     QHash<QString, Artifact> artifacts;
     QStringList order; ///< arrival order
     NodeRecord record;
-    qint64 milliseconds = 0;
     bool ended = false;
 
     const Artifact operator[](const char *id) const { return artifacts.value(QLatin1String(id)); }

@@ -6,6 +6,7 @@
 
 #include "pluginhost/pluginhost.h"
 #include "scriptrun.h"
+#include "support/skip.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -69,7 +70,7 @@ private slots:
     void init()
     {
         if (geteuid() != 0) {
-            QSKIP("needs root to create files of another account");
+            SKIP_OR_FAIL("needs root to create files of another account");
         }
         m_directory.emplace();
     }
@@ -258,6 +259,32 @@ private slots:
         QCOMPARE(run["a"].output, QByteArray("a\n"));
     }
 
+    void anUntrustedToolIsReportedAndKeepsTheOrderOfPath()
+    {
+        QVERIFY(prepare(u"plant bin/awk; chown 4711 bin/awk; printf '#!/bin/sh\\necho own\\n' >bin/whoami; "
+                        "chmod 755 bin/whoami"_s));
+        PluginHost plugins;
+        QVERIFY(plugins.load({}, {}));
+        const Run run = collect(
+            withPath(plainShell()),
+            {{*plugins.knowledge().probe(u"host.system"_s), probe(u"a"_s, u"env whoami | awk 1"_s)}}, {});
+        QCOMPARE(ran(), QByteArray());
+        QCOMPARE(run["a"].output, QByteArray("own\n"));
+        QVERIFY(run["host.system"].output.contains("untrusted " + path(u"bin/awk"_s).toUtf8()));
+    }
+
+    void aFileThatASettingNamesIsChecked()
+    {
+        QVERIFY(prepare(u"mkdir -p etc/default; echo ETCD_CONFIG_FILE=$PWD/home/etcd.yaml >etc/default/etcd; "
+                        "echo 'data-dir: /planted' >home/etcd.yaml"_s));
+        PluginHost plugins;
+        QVERIFY(plugins.load({}, {}));
+        const Run run = collect(withOwn(u"etc"_s), {{*plugins.knowledge().probe(u"preflight.etcd-start"_s)}},
+                                {}, plugins.knowledge().distributions());
+        QCOMPARE(run["preflight.etcd-start"].note, UntrustedPathNote);
+        QCOMPARE(run["preflight.etcd-start"].errors, path(u"home"_s).toUtf8());
+    }
+
     void noBuiltInProbeRunsAnUntrustedBinary()
     {
         PluginHost plugins;
@@ -364,7 +391,7 @@ private slots:
         QFETCH(const QString, setup);
         QFETCH(const QString, result);
         if (!QFile::exists(u"/usr/sbin/haproxy"_s)) {
-            QSKIP("haproxy is not installed");
+            SKIP_OR_FAIL("haproxy is not installed");
         }
         QVERIFY(prepare(
             uR"sh(printf '#!/bin/sh\n[ "$1" != -q ] || [ "$3" = haproxy ]\n' >bin/systemctl; chmod 755 bin/systemctl

@@ -5,6 +5,7 @@
 // tst_badprobes.
 
 #include "scriptrun.h"
+#include "support/skip.h"
 
 #include <QDirIterator>
 #include <QStandardPaths>
@@ -156,7 +157,7 @@ void verifyNothingIsWritten(const QString &searchPath, bool withholdsProgram)
     QCOMPARE(run["slow"].state, ArtifactState::TimedOut);
     QCOMPARE(snapshot(home.path()), before);
     if (!traced) {
-        QSKIP("strace is not installed or not permitted: only the directories were compared");
+        SKIP_OR_FAIL("strace is not installed or not permitted: only the directories were compared");
     }
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray calls = file.readAll();
@@ -235,21 +236,17 @@ private slots:
     {
         Probe root = probe(QStringLiteral("root"), QStringLiteral("echo secret"));
         root.privilege = RequiredPrivilege::Root;
-        QTemporaryDir directory;
-        // Simulate a non-root user.
-        QFile id(directory.filePath(QStringLiteral("id")));
-        QVERIFY(id.open(QIODevice::WriteOnly));
-        id.write("#!/bin/sh\ncase $1 in -u) echo 1000;; *) echo guest;; esac\n");
-        id.close();
-        QVERIFY(id.setPermissions(QFile::ReadOwner | QFile::ExeOwner));
-        ShellSetup setup = shellOfRow();
-        setup.environment.insert(QStringLiteral("PATH"), directory.path() + QStringLiteral(":/usr/bin:/bin"));
-        const Run run = collect(setup, {{root, probe(QStringLiteral("any"), QStringLiteral("echo open"))}});
-        if (run.record.account == QStringLiteral("root")) {
-            QSKIP("this busybox prefers its own id");
+        // In a user namespace without a mapping, any user is nobody.
+        const QString unshare = QStringLiteral("unshare");
+        if (QProcess::execute(unshare, {QStringLiteral("-U"), QStringLiteral("true")}) != 0) {
+            SKIP_OR_FAIL("needs user namespaces");
         }
+        ShellSetup setup = shellOfRow();
+        setup.arguments = QStringList{QStringLiteral("-U"), setup.program} + setup.arguments;
+        setup.program = unshare;
+        const Run run = collect(setup, {{root, probe(QStringLiteral("any"), QStringLiteral("echo open"))}});
         QCOMPARE(run.record.privilege, Privilege::None);
-        QCOMPARE(run.record.account, QStringLiteral("guest"));
+        QCOMPARE(run.record.account, QStringLiteral("nobody"));
         QCOMPARE(run["root"].state, ArtifactState::NotPermitted);
         QVERIFY(run["root"].output.isEmpty());
         QCOMPARE(run["any"].output, QByteArray("open\n"));
@@ -368,7 +365,7 @@ private slots:
         ShellSetup setup = plainShell();
         setup.environment.insert(QStringLiteral("GORDIAN_ROOT"), traces.path());
         if (!trace(setup, QStringLiteral("exit_group"), file.fileName())) {
-            QSKIP("strace is not installed or not permitted");
+            SKIP_OR_FAIL("strace is not installed or not permitted");
         }
         QVector<Probe> probes;
         for (int i = 0; i < 100; ++i) {
@@ -386,12 +383,13 @@ private slots:
     void minimalNode_data() { addShells(); }
     void minimalNode()
     {
-        // No timeout, ionice, readlink or awk: only tools every system has.
+        // No timeout, ionice or readlink: only tools every system has.
         QTemporaryDir directory;
         linkPrograms(directory.filePath(QStringLiteral("bin")),
                      {QStringLiteral("cat"), QStringLiteral("head"), QStringLiteral("tail"),
                       QStringLiteral("sleep"), QStringLiteral("id"), QStringLiteral("date"),
-                      QStringLiteral("sed"), QStringLiteral("ls"), QStringLiteral("grep")});
+                      QStringLiteral("sed"), QStringLiteral("ls"), QStringLiteral("grep"),
+                      QStringLiteral("awk")});
         ShellSetup setup = shellOfRow();
         setup.environment = QProcessEnvironment();
         setup.environment.insert(QStringLiteral("PATH"), directory.filePath(QStringLiteral("bin")));
@@ -404,6 +402,23 @@ private slots:
         QVERIFY(run["ok"].output.startsWith("ok\n"));
         QCOMPARE(run["slow"].state, ArtifactState::TimedOut);
         QCOMPARE(run["slow"].output, QByteArray("part\n"));
+    }
+
+    void withoutAwkNothingLeavesTheNode()
+    {
+        QTemporaryDir directory;
+        linkPrograms(directory.filePath(QStringLiteral("bin")),
+                     QStringLiteral("cat head tail sleep id date sed ls grep").split(u' '));
+        ShellSetup setup = plainShell();
+        setup.environment = QProcessEnvironment();
+        setup.environment.insert(QStringLiteral("PATH"), directory.filePath(QStringLiteral("bin")));
+        setup.environment.insert(QStringLiteral("GORDIAN_ROOT"), directory.path());
+        const Run run = collect(
+            setup, {{probe(QStringLiteral("unit"), QStringLiteral("echo Environment=DSN=hunter2"))}}, {});
+        QVERIFY(run.ended);
+        QCOMPARE(run["unit"].output, QByteArray());
+        QCOMPARE(run["unit"].state, ArtifactState::CommandMissing);
+        QCOMPARE(run["unit"].note, QStringLiteral("awk"));
     }
 
     void nothingIsWritten_data() { addShells(); }

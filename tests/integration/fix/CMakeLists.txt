@@ -13,6 +13,9 @@ gordian_add_test(integration tst_fixlimits
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
 gordian_add_test(integration tst_etcdfixes
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
+gordian_add_test(integration tst_workarounds LINK gordian_test_fix gordian_pluginhost gordian_plugins)
+gordian_add_test(integration tst_resources
+    LINK gordian_test_fix gordian_test_fixtures gordian_remedy gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_offercheck LINK gordian_test_fix gordian_session gordian_plugins)
 gordian_add_test(integration tst_recoveryscripts
     LINK gordian_test_fix gordian_pluginhost gordian_plugins Qt6::Network)
@@ -25,3 +28,7 @@ target_link_libraries(gordian_test_loopback_node PUBLIC gordian_test_fix gordian
 gordian_add_test(integration tst_fixrunkilled LINK gordian_test_loopback_node COST 1200)
 gordian_add_test(integration tst_gordianctlfix LINK gordian_test_loopback_node COST 600)
 gordian_add_test(integration tst_gordianctlrecover LINK gordian_test_loopback_node COST 600)
+gordian_add_test(integration tst_fixjournals LINK gordian_test_cli gordian_test_sources COST 300)
+gordian_add_test(integration tst_fixfulldisk
+    SOURCES tst_fixfulldisk.cpp ../../support/fakenode.cpp
+    LINK gordian_test_fix gordian_pluginhost gordian_plugins COST 600)

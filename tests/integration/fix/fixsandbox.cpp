@@ -110,7 +110,7 @@ FixSandbox::FixSandbox()
     put(QStringLiteral("bin/systemctl"), Systemctl);
     QFile::setPermissions(path(QStringLiteral("bin/systemctl")), QFile::Permissions(0x7755));
     put(QStringLiteral("units/kubelet"), "active\n");
-    put(QStringLiteral("etc/config.toml"), "[runc] # as packaged\n  SystemdCgroup = false\n");
+    put(QStringLiteral("etc/config.toml"), "[runc] # as packaged\n  NoNewKeyring = false\n");
     put(QStringLiteral("etc/flags"), "ARGS=\"--a=1 --gone=2\"\n");
     put(QStringLiteral("etc/manifests/second.yaml"), "kind: Pod\n");
     put(QStringLiteral("etc/pki/ca.crt"), "old\n");
@@ -164,7 +164,7 @@ Fix FixSandbox::fix() const
     toml.file = path(QStringLiteral("etc/config.toml"));
     toml.format = TextFormat::Toml;
     toml.changes = {
-        {TextChange::Kind::Set, {QStringLiteral("runc"), QStringLiteral("SystemdCgroup")}, "true", {}, {}}};
+        {TextChange::Kind::Set, {QStringLiteral("runc"), QStringLiteral("NoNewKeyring")}, "true", {}, {}}};
     Action flags;
     flags.kind = Action::Kind::Edit;
     flags.file = path(QStringLiteral("etc/flags"));
@@ -248,7 +248,10 @@ std::unique_ptr<Transport> FixSandbox::transport(Cut cut) const
 
 void FixSandbox::setOwnRoot()
 {
-    QDir().mkpath(path(QStringLiteral("root-etc")));
+    // On Debian, awk is a link into /etc.
+    QDir().mkpath(path(QStringLiteral("root-etc/alternatives")));
+    QFile::link(QFileInfo(QStringLiteral("/usr/bin/awk")).canonicalFilePath(),
+                path(QStringLiteral("root-etc/alternatives/awk")));
     QDir().mkpath(path(QStringLiteral("root-varlib")));
     m_hasOwnRoot = true;
 }

@@ -5,6 +5,7 @@
 
 #include "fixsandbox.h"
 #include "pluginhost/pluginhost.h"
+#include "support/skip.h"
 
 #include <QtTest>
 
@@ -77,7 +78,7 @@ void TestEtcdFixes::initTestCase()
 {
     if (QStandardPaths::findExecutable(QStringLiteral("etcd")).isEmpty()
         || unshare(CLONE_NEWNET | CLONE_NEWNS) != 0) {
-        QSKIP("needs etcd and namespaces");
+        SKIP_OR_FAIL("needs etcd and namespaces");
     }
     // Six write-ahead logs do not fit into a container's /dev/shm.
     QCOMPARE(QProcess::execute(
@@ -129,6 +130,7 @@ Fix TestEtcdFixes::noSpaceFix() const
     for (Action &action : fix.actions) {
         action.command = fix.distribution.filled(action.command);
         action.check = fix.distribution.filled(action.check);
+        action.targets = fix.distribution.filled(action.targets);
     }
     fix.verification = {fix.distribution.filled(fix.verification.command), {}, 0, 10};
     return fix;
@@ -158,6 +160,11 @@ void TestEtcdFixes::freesSpaceOnEveryMember()
 {
     QVERIFY(run("while fill /same; do :; done; ctl 1 alarm list | grep NOSPACE"));
     QVERIFY(run("for m in 1 2 3; do [ $(size $m) -gt 1000000 ] || exit; done"));
+    const QVector<PlannedAction> steps = m_scene->plan(noSpaceFix()).actions;
+    QVERIFY(std::ranges::any_of(steps, [](const PlannedAction &step) {
+        return step.action.text.in(QStringLiteral("en"))
+            .contains(u"https://127.0.0.1:2379, https://127.0.0.2:2379, https://127.0.0.3:2379");
+    }));
     QCOMPARE(failureOf(noSpaceFix()), QString());
     QVERIFY(run("for m in 1 2 3; do [ $(size $m) -lt 1000000 ] || exit; done"));
     // The newest revision is now already compacted.

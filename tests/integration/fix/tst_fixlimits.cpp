@@ -45,7 +45,7 @@ Fix inSandbox(Fix fix, const FixSandbox &scene)
 
 bool isRefused(const Plan &plan, RefusalReason refusalReason)
 {
-    return std::ranges::count(plan.refusals, refusalReason, &Refusal::refusalReason) > 0;
+    return std::ranges::contains(plan.refusals, refusalReason, &Refusal::refusalReason);
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 
 #include "fixsandbox.h"
 #include "support/nightly.h"
+#include "support/skip.h"
 
 #include <QtTest>
 
@@ -42,7 +43,7 @@ private slots:
 void TestFixRun::initTestCase()
 {
     if (geteuid() != 0) {
-        QSKIP("needs root to restore file ownership");
+        SKIP_OR_FAIL("needs root to restore file ownership");
     }
 }
 
@@ -53,7 +54,7 @@ void TestFixRun::aPlanShowsEverythingAndChangesNothing()
     const Plan plan = scene.plan(scene.fix());
     QVERIFY2(plan.isAllowed(), plan.isAllowed() ? "" : qPrintable(plan.refusals.first().detail));
     QCOMPARE(scene.changedSince(before), QByteArray());
-    QVERIFY2(plan.actions.at(0).diff.contains("-  SystemdCgroup = false\n+  SystemdCgroup = true\n"),
+    QVERIFY2(plan.actions.at(0).diff.contains("-  NoNewKeyring = false\n+  NoNewKeyring = true\n"),
              plan.actions.at(0).diff.constData());
     QVERIFY(plan.actions.at(1).diff.contains("+ARGS=\"--a=1\"\n"));
     QCOMPARE(plan.actions.at(4).was, QStringLiteral("0"));
@@ -102,7 +103,7 @@ void TestFixRun::appliesAndRollsBackExactly()
     QVERIFY(applied.end);
     QVERIFY2(!applied.end->trouble, applied.end->trouble ? qPrintable(applied.end->trouble->detail) : "");
     QCOMPARE(applied.end->state, FixRunState::Applied);
-    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")), "[runc] # as packaged\n  SystemdCgroup = true\n");
+    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")), "[runc] # as packaged\n  NoNewKeyring = true\n");
     QCOMPARE(scene.text(QStringLiteral("etc/modules")), "br_netfilter\n");
     QCOMPARE(scene.text(QStringLiteral("proc/forward")), "1\n");
     QCOMPARE(scene.text(QStringLiteral("etc/pki/extra")), "more\n");
@@ -231,7 +232,7 @@ void TestFixRun::twoStepsMayEditOneFile()
         if (applied.end) {
             QCOMPARE(applied.end->state, FixRunState::Applied);
             const QByteArray text = scene.text(QStringLiteral("etc/config.toml"));
-            QVERIFY2(text.contains("SystemdCgroup = true") && text.contains("Root = \"/run\""), text);
+            QVERIFY2(text.contains("NoNewKeyring = true") && text.contains("Root = \"/run\""), text);
         }
         const auto rolledBack = scene.proceed(plan.id, Way::Undo);
         QVERIFY2(rolledBack.end && rolledBack.end->state == FixRunState::RolledBack,
@@ -247,7 +248,7 @@ void TestFixRun::aFileThatChangedSinceThePlanIsNotTouched()
 {
     FixSandbox scene;
     const Plan plan = scene.plan(scene.fix());
-    const QByteArray mine = "[runc] # mine\n  SystemdCgroup = false\n";
+    const QByteArray mine = "[runc] # mine\n  NoNewKeyring = false\n";
     scene.put(QStringLiteral("etc/config.toml"), mine);
     const QByteArray before = scene.everything();
     const auto refused = scene.begin(plan);
@@ -326,7 +327,7 @@ void TestFixRun::noDiskSpaceChangesNothing()
                           {QStringLiteral("-t"), QStringLiteral("tmpfs"), QStringLiteral("-o"),
                            QStringLiteral("size=16k"), QStringLiteral("tmpfs"), full})
         != 0) {
-        QSKIP("a small file system cannot be mounted here");
+        SKIP_OR_FAIL("a small file system cannot be mounted here");
     }
     const QByteArray before = scene.text(QStringLiteral("etc/config.toml"));
     const auto ended = scene.begin(scene.plan(scene.fix()));

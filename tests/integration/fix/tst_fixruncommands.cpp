@@ -4,6 +4,7 @@
 // Commands that hang, are killed, fail during rollback or are still running; and concurrent access to a fix.
 
 #include "fixsandbox.h"
+#include "support/skip.h"
 
 #include <QtTest>
 
@@ -50,7 +51,7 @@ private slots:
 void TestFixRunCommands::initTestCase()
 {
     if (geteuid() != 0) {
-        QSKIP("needs root to restore file ownership");
+        SKIP_OR_FAIL("needs root to restore file ownership");
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "fixsandbox.h"
 #include "support/nightly.h"
+#include "support/skip.h"
 
 #include <QDirIterator>
 #include <QtTest>
@@ -149,7 +150,7 @@ void TestFixRunFaults::initTestCase()
 {
     NIGHTLY_ONLY();
     if (geteuid() != 0) {
-        QSKIP("needs root to restore file ownership");
+        SKIP_OR_FAIL("needs root to restore file ownership");
     }
 }
 
@@ -161,7 +162,7 @@ void TestFixRunFaults::theNodesDiskIsFull()
     QVERIFY(QDir().rename(etc, scene.path(QStringLiteral("old"))));
     const SmallDisk disk(etc);
     if (!disk.isMounted() || !var.isMounted()) {
-        QSKIP("a small file system cannot be mounted here");
+        SKIP_OR_FAIL("a small file system cannot be mounted here");
     }
     QProcess::execute(QStringLiteral("cp"), {QStringLiteral("-a"), scene.path(QStringLiteral("old/.")), etc});
     Run run(scene);
@@ -187,7 +188,7 @@ void TestFixRunFaults::workstationDiskIsFull()
     FixSandbox scene;
     const SmallDisk disk(scene.journalDirectory());
     if (!disk.isMounted()) {
-        QSKIP("a small file system cannot be mounted here");
+        SKIP_OR_FAIL("a small file system cannot be mounted here");
     }
     Run run(scene);
     const auto outcome = run.with([&] { disk.fill(); });
@@ -231,8 +232,7 @@ void TestFixRunFaults::fileAddedExternally()
     const auto back = run.runRollback();
     QVERIFY2(scene.text(name) == ExternalEdit,
              (FixSandbox::reportedInfo(outcome) + " then " + FixSandbox::reportedInfo(back)).constData());
-    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")),
-             "[runc] # as packaged\n  SystemdCgroup = false\n");
+    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")), "[runc] # as packaged\n  NoNewKeyring = false\n");
 }
 
 void TestFixRunFaults::theBackupIsAltered()

@@ -6,6 +6,7 @@
 // node.
 
 #include "fixsandbox.h"
+#include "support/skip.h"
 
 #include <QtTest>
 
@@ -32,7 +33,7 @@ void give(const FixSandbox &scene, const char *name, uid_t owner = ExternalBox)
 void grantAccess(const FixSandbox &scene)
 {
     QCOMPARE(::chmod(scene.path(QStringLiteral(".")).toUtf8().constData(), 0755), 0);
-    scene.put(QStringLiteral("home/config.toml"), "[runc]\n  SystemdCgroup = false\n");
+    scene.put(QStringLiteral("home/config.toml"), "[runc]\n  NoNewKeyring = false\n");
     scene.put(QStringLiteral("victim"), "root's alone\n");
     give(scene, "home");
     give(scene, "home/config.toml");
@@ -129,7 +130,7 @@ private slots:
 void TestFixRunHostile::initTestCase()
 {
     if (geteuid() != 0) {
-        QSKIP("needs root to change file ownership");
+        SKIP_OR_FAIL("needs root to change file ownership");
     }
 }
 
@@ -383,8 +384,7 @@ void TestFixRunHostile::resistsSymlinkRace()
     }
     QVERIFY(attacker.isAttacking());
     QVERIFY(isUntouched(scene));
-    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")),
-             "[runc] # as packaged\n  SystemdCgroup = false\n");
+    QCOMPARE(scene.text(QStringLiteral("etc/config.toml")), "[runc] # as packaged\n  NoNewKeyring = false\n");
     QProcess find;
     find.start(QStringLiteral("find"),
                {scene.path(QStringLiteral("home")), scene.path(QStringLiteral("open")),
@@ -413,7 +413,7 @@ void TestFixRunHostile::namesAndValuesAreNeverRun()
 {
     QFETCH(QStringList, shell);
     if (QStandardPaths::findExecutable(shell.first()).isEmpty()) {
-        QSKIP("not installed");
+        SKIP_OR_FAIL("not installed");
     }
     FixSandbox scene;
     grantAccess(scene);
@@ -477,14 +477,14 @@ void TestFixRunHostile::secretsStayOnTheNode_data()
         return result;
     };
     QTest::newRow("on another line")
-        << QByteArray("[runc]\npassword = \"S3CRET-one\"\nSystemdCgroup = false\n")
+        << QByteArray("[runc]\npassword = \"S3CRET-one\"\nNoNewKeyring = false\n")
         << edit(TextFormat::Toml,
                 {TextChange::Kind::Set,
-                 {QStringLiteral("runc"), QStringLiteral("SystemdCgroup")},
+                 {QStringLiteral("runc"), QStringLiteral("NoNewKeyring")},
                  "true",
                  {},
                  {}})
-        << QByteArray("[runc]\npassword = \"S3CRET-one\"\nSystemdCgroup = true\n");
+        << QByteArray("[runc]\npassword = \"S3CRET-one\"\nNoNewKeyring = true\n");
     QTest::newRow("on the same line, no final newline")
         << QByteArray("ARGS=\"--b=0 --token=S3CRET-two --gone=2 --password=S3CRET-three --a=1\"")
         << edit(TextFormat::Lines,

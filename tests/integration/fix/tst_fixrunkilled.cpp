@@ -9,6 +9,7 @@
 #include "fixsandbox.h"
 #include "loopbacknode.h"
 #include "support/nightly.h"
+#include "support/skip.h"
 
 #include <QtTest>
 
@@ -86,7 +87,7 @@ private:
 void TestFixRunKilled::initTestCase()
 {
     if (!LoopbackNode::isPossible()) {
-        QSKIP("needs root, an sshd and namespaces");
+        SKIP_OR_FAIL("needs root, an sshd and namespaces");
     }
     m_node = std::make_unique<LoopbackNode>();
     SshdFixture &server = m_node->server();
@@ -227,7 +228,7 @@ void TestFixRunKilled::survivesRefusedSudo_data()
 void TestFixRunKilled::survivesRefusedSudo()
 {
     if (QStandardPaths::findExecutable(QStringLiteral("sudo")).isEmpty()) {
-        QSKIP("needs sudo");
+        SKIP_OR_FAIL("needs sudo");
     }
     QFETCH(QString, verb);
     QFETCH(int, call);

@@ -5,6 +5,7 @@
 
 #include "fix/planjoin.h"
 #include "fixsandbox.h"
+#include "support/skip.h"
 
 #include <QDir>
 #include <QTest>
@@ -59,7 +60,7 @@ private slots:
     void initTestCase()
     {
         if (geteuid() != 0) {
-            QSKIP("needs root to restore file ownership");
+            SKIP_OR_FAIL("needs root to restore file ownership");
         }
     }
 
@@ -70,12 +71,24 @@ private slots:
         QVERIFY(plan.isAllowed() && planFromJson(planToJson(plan)));
         QVERIFY(endsIn(nodes.first.begin(plan), FixRunState::Applied));
         for (const FixSandbox *each : {&nodes.first, &nodes.second}) {
-            QVERIFY(each->text(u"etc/config.toml"_s).contains("SystemdCgroup = true"));
+            QVERIFY(each->text(u"etc/config.toml"_s).contains("NoNewKeyring = true"));
             QCOMPARE(each->unitCalls().count("restart kubelet"), 1);
         }
         QVERIFY(endsIn(nodes.first.proceed(plan.id, FixSandbox::Way::Undo), FixRunState::RolledBack));
         QCOMPARE(nodes.changes(), QByteArray());
         QCOMPARE(nodes.second.unitCalls().count("restart kubelet"), 2);
+    }
+
+    void aLaterStageThatWritesFilesRunsAlthoughTheFirstIsDone()
+    {
+        FixSandbox node;
+        Plan done = node.draft(node.shortFix());
+        done.refusals = {{RefusalReason::NothingToDo, -1, {}}};
+        Fix later = node.shortFix();
+        later.stage = 1;
+        QVERIFY(joinedPlan({done, node.plan(later)}).isAllowed());
+        later.actions = {later.actions.last()};
+        QVERIFY(!joinedPlan({done, node.plan(later)}).isAllowed());
     }
 
     void aFailureOnTheLastNodeRollsBackAll()

@@ -9,6 +9,7 @@
 #include "fix/answers.h"
 #include "fix/etcdsnapshot.h"
 #include "support/kubeadm.h"
+#include "support/skip.h"
 
 #include <QDirIterator>
 #include <QtTest>
@@ -104,7 +105,7 @@ private slots:
 void TestFixRunSafety::initTestCase()
 {
     if (geteuid() != 0) {
-        QSKIP("needs root to restore file ownership");
+        SKIP_OR_FAIL("needs root to restore file ownership");
     }
 }
 
@@ -324,7 +325,7 @@ void TestFixRunSafety::backsUpEtcdFirst_data()
 void TestFixRunSafety::backsUpEtcdFirst()
 {
     if (!hasNamespaces()) {
-        QSKIP("needs namespaces to replace /etc and /var/lib");
+        SKIP_OR_FAIL("needs namespaces to replace /etc and /var/lib");
     }
     QFETCH(bool, answers);
     QFETCH(QString, directory);
@@ -375,7 +376,7 @@ void TestFixRunSafety::abortsWithoutSpaceForEtcdBackup()
                              {QStringLiteral("-t"), QStringLiteral("tmpfs"), QStringLiteral("-o"),
                               QStringLiteral("size=4m"), QStringLiteral("tmpfs"), full})
             != 0) {
-        QSKIP("needs namespaces and a small file system");
+        SKIP_OR_FAIL("needs namespaces and a small file system");
     }
     scene.put(QStringLiteral("root-varlib/etcd/member/snap/db"), QByteArray(3 << 20, 'k'));
     Fix fix = scene.shortFix();

@@ -7,6 +7,7 @@
 #include "../cli/gordianctlrun.h"
 #include "fixsandbox.h"
 #include "loopbacknode.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <QJsonArray>
@@ -66,7 +67,7 @@ private:
 void TestGordianctlFix::initTestCase()
 {
     if (!LoopbackNode::isPossible()) {
-        QSKIP("needs root, an sshd and namespaces");
+        SKIP_OR_FAIL("needs root, an sshd and namespaces");
     }
     SshdFixture &server = m_node.server();
     QVERIFY(m_node.start());
@@ -123,7 +124,7 @@ void TestGordianctlFix::appliesOnlyWithPlanHash()
                           m_home.path(QStringLiteral("after.gordian")), QStringLiteral("--appendix"),
                           QStringLiteral("--markdown"), m_home.path(QStringLiteral("after.md"))});
     QVERIFY2(applied.code == 0, applied.all().constData());
-    QVERIFY(scene.text(file).contains("SystemdCgroup = true"));
+    QVERIFY(scene.text(file).contains("NoNewKeyring = true"));
     QVERIFY2(applied.out.contains("1 of 1"), applied.all().constData());
     QVERIFY(m_home.contents(QStringLiteral("after.md")).contains(hash.toUtf8()));
     const QVector<FixRun> all = fixRunsIn(m_home.path(QStringLiteral(".local/share/gordian/gordian/fixes")));
@@ -148,7 +149,7 @@ void TestGordianctlFix::appliesOnlyWithPlanHash()
     QVERIFY2(status.code == 0 && status.out.contains(hash.toUtf8()), status.all().constData());
     QByteArray ticket = m_home.contents(QStringLiteral("change.md"));
     ticket.replace("\\", "");
-    for (const QByteArray &each : {id.toUtf8(), hash.toUtf8(), QByteArray("SystemdCgroup = true"),
+    for (const QByteArray &each : {id.toUtf8(), hash.toUtf8(), QByteArray("NoNewKeyring = true"),
                                    QByteArray("127.0.0.1"), QByteArray(":644:0:0")}) {
         QVERIFY2(ticket.contains(each), ticket.constData());
     }
@@ -208,12 +209,12 @@ void TestGordianctlFix::rechecksIntermittentCause()
     const QString file = QStringLiteral("etc/config.toml");
     QVERIFY(installPack(packFor(scene.path(file))));
     const QByteArray sick = scene.text(file);
-    QVERIFY(sick.contains("SystemdCgroup = false"));
-    scene.put(file, QByteArray(sick).replace("SystemdCgroup = false", "SystemdCgroup = true"));
+    QVERIFY(sick.contains("NoNewKeyring = false"));
+    scene.put(file, QByteArray(sick).replace("NoNewKeyring = false", "NoNewKeyring = true"));
     QVERIFY(QProcess::startDetached(
         QStringLiteral("/bin/sh"),
         {QStringLiteral("-c"),
-         QStringLiteral("sleep 25; sed -i 's/SystemdCgroup = true/SystemdCgroup = false/' \"$0\""),
+         QStringLiteral("sleep 25; sed -i 's/NoNewKeyring = true/NoNewKeyring = false/' \"$0\""),
          scene.path(file)}));
 
     const QString target = QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port());

@@ -7,6 +7,7 @@
 #include "../cli/gordianctlrun.h"
 #include "fix/journal.h"
 #include "loopbacknode.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <QJsonDocument>
@@ -61,7 +62,7 @@ private slots:
     void initTestCase()
     {
         if (!LoopbackNode::isPossible()) {
-            QSKIP("needs root, an sshd and namespaces");
+            SKIP_OR_FAIL("needs root, an sshd and namespaces");
         }
         QByteArray known;
         for (LoopbackNode &node : m_nodes) {

@@ -6,6 +6,7 @@
 
 #include "fix/sshportcheck.h"
 #include "pluginhost/pluginhost.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <QTcpServer>
@@ -29,6 +30,7 @@ private:
         Distribution here = m_plugins.knowledge().distribution({});
         here.places.insert(u"path.kubernetes"_s, m_directory.path());
         here.places.insert(u"path.manifests"_s, m_directory.filePath(u"manifests"_s));
+        here.places.insert(u"path.ca-cert"_s, m_directory.filePath(u"pki/ca.crt"_s));
         QProcess process;
         process.setWorkingDirectory(m_directory.path());
         process.setProcessChannelMode(QProcess::MergedChannels);
@@ -37,12 +39,12 @@ private:
         return process.readAll().simplified();
     }
 
-    QByteArray inRecovery(const char *command) const
+    QByteArray inRecovery(const char *command, const QString &id = u"etcd-restore"_s) const
     {
         const auto &all = m_plugins.knowledge().recoveries();
-        return shell(u". %1\n"_s.arg(inSources("app/guard/script/number.sh"))
-                     + std::ranges::find(all, u"etcd-restore"_s, &RecoveryRule::id)->script
-                     + QLatin1String(command));
+        return shell(u". %1\n. %2\nKEEP=$PWD/keep ROOT=$PWD\n"_s.arg(inSources("app/guard/script/number.sh"),
+                                                                     inSources("app/guard/script/trust.sh"))
+                     + std::ranges::find(all, id, &RecoveryRule::id)->script + QLatin1String(command));
     }
 
     PluginHost m_plugins;
@@ -52,7 +54,7 @@ private slots:
     void initTestCase()
     {
         if (QStandardPaths::findExecutable(u"etcd"_s).isEmpty() || unshare(CLONE_NEWNET | CLONE_NEWNS) != 0) {
-            QSKIP("needs etcd and namespaces");
+            SKIP_OR_FAIL("needs etcd and namespaces");
         }
         QVERIFY(m_plugins.load({}, {}).has_value());
         QCOMPARE(shell(u"ip link set lo up; mount --make-rprivate /; mkdir manifests; : >fstab; "
@@ -103,6 +105,103 @@ private slots:
             "");
     }
 
+    void aMemberIsAloneOnlyByItsRecords_data()
+    {
+        shell(u". "_s + inSources("tests/data/fix/etcd-histories.sh"));
+        QTest::addColumn<QByteArray>("damage");
+        QTest::addColumn<QByteArray>("found");
+        const QByteArray one = "alone http://127.0.0.1:2380";
+        const QByteArray two = "several http://127.0.0.1:2380,http://127.0.0.2:2380";
+        const QByteArray header = "dd if=/dev/urandom of=snap/db bs=4096 count=4 conv=notrunc";
+        const QList<std::pair<const char *, QByteArray>> damages{
+            {"a damaged header", header},
+            {"no database", "rm snap/db"},
+            {"no WAL", "rm -r wal"},
+            {"a damaged WAL record", "echo damaged | dd of=$(ls wal/*.wal) bs=1 seek=40 conv=notrunc"}};
+        const auto row = [](const QByteArray &data, const char *name, const QByteArray &damage,
+                            const QByteArray &found) {
+            QTest::addRow("%s, %s", data.constData(), name)
+                << QByteArray("cp -a " + data + "/member .; cd member; " + damage) << found;
+        };
+        for (const QByteArray &count : {"-100000"_ba, "-5"_ba}) {
+            for (const auto &[name, damage] : damages) {
+                row("alone" + count, name, damage, one);
+                row("grown" + count, name, damage, two);
+                row("shrunk" + count, name, damage, one);
+            }
+            row("grown" + count, "an older database", "cp ../alone" + count + "/member/snap/db snap", two);
+            row("grown" + count, "no records", "rm -r wal snap/db", "unknown");
+        }
+        row("grown-100000", "a hole in the WAL",
+            header + "; dd if=/dev/zero of=$(ls wal/*.wal) bs=512 seek=1 count=4 conv=notrunc", "unknown");
+        row("grown-100000", "a short WAL", header + "; truncate -s 512 wal/*.wal", "unknown");
+        row("alone-100000", "a new cluster that the old members call",
+            "log=../var/log/pods/kube-system_etcd-cp1_1/etcd; mkdir -p $log; "
+            "echo '{\"msg\":\"failed to find remote peer in cluster\"}' >$log/3.log",
+            "unknown");
+    }
+
+    void aMemberIsAloneOnlyByItsRecords()
+    {
+        QFETCH(const QByteArray, damage);
+        shell(u"rm -rf member var; "_s + QLatin1String(damage));
+        QTEST(inRecovery("find_members member; echo $membership; "
+                         "[ $membership = unknown ] || urls_of $members"),
+              "found");
+    }
+
+    void aTenantCannotForgeWhatASnapshotContains()
+    {
+        shell(u". "_s + inSources("tests/data/fix/etcd-snapshots.sh"));
+        const auto findings = [this](const QByteArray &file) {
+            return inRecovery("inspect_snapshot $PWD/" + file
+                              + " '' | grep same-ca || :; "
+                                "label other-cipher needs_other_cipher "
+                              + file + " ours");
+        };
+        QCOMPARE(findings("plain.db"), "");
+        QCOMPARE(findings("forged.db"), "");
+        QCOMPARE(findings("genuine.db"), "same-ca=yes other-cipher=yes");
+        QCOMPARE(inRecovery("kube() { false; }; data=data; inspect_restarts", u"certificates"_s),
+                 "restarts=daemonset/cni");
+    }
+
+    void aRollbackKeepsLaterEdits()
+    {
+        const QByteArray said =
+            inRecovery("mkdir -p keep; echo old | tee edited >unedited; echo new >source; "
+                       "replace $PWD/edited source; replace $PWD/unedited source; "
+                       "echo mine >>edited; restore_files");
+        const QByteArray copy = (m_directory.path() + u"/keep/later-edits"_s + m_directory.path()).toUtf8();
+        QVERIFY2(said.contains("kept as " + copy + "/edited"), said);
+        QCOMPARE(shell(u"cat edited unedited %1/*"_s.arg(QLatin1String(copy))), "old old new mine");
+    }
+
+    void anAddressChangesOnlyInThePlannedFiles()
+    {
+        const QByteArray files =
+            inRecovery("mkdir -p keep; echo 192.0.2.1 >a.conf; inspect_files 192.0.2.1=192.0.2.2 ''",
+                       u"address-change"_s);
+        QCOMPARE(files, "files=" + m_directory.filePath(u"a.conf"_s).toUtf8());
+        inRecovery("echo 192.0.2.1 >b.conf; change_addresses 192.0.2.1=192.0.2.2 " + files.mid(6),
+                   u"address-change"_s);
+        QCOMPARE(shell(u"cat a.conf b.conf"_s), "192.0.2.2 192.0.2.1");
+    }
+
+    void theQuorumIsSeenWithoutCurl()
+    {
+        if (QStandardPaths::findExecutable(u"kubectl"_s).isEmpty()) {
+            SKIP_OR_FAIL("needs kubectl");
+        }
+        const QString probe = m_plugins.knowledge().probe(u"preflight.running"_s)->run;
+        const QByteArray output = shell(
+            u"rm -rf data; etcd --data-dir data --listen-metrics-urls http://127.0.0.1:2381 2>/dev/null &\n"
+            "until etcdctl endpoint health 2>/dev/null; do sleep 0.2; done; mkdir -p tools\n"
+            "for each in awk cut grep kubectl pgrep sed tail tr; do ln -sf $(command -v $each) tools; done\n"
+            "(PATH=$PWD/tools\n%1\n); kill $!; wait"_s.arg(probe));
+        QVERIFY2(output.contains("up etcd quorum"), output);
+    }
+
     void neverUsesAMalformedUrl()
     {
         QCOMPARE(inRecovery(
@@ -119,6 +218,8 @@ private slots:
                 "inspect_absent a=https://127.0.0.9:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380,"
                 "d=https://10.0.0.4:2380 https://10.0.0.4:2380 a,b | tail -n 2"),
             "running=a unknown=c");
+        QVERIFY(inRecovery("inspect_absent 10.0.0.2=https://10.0.0.2:2380,b=https://10.0.0.2:2380 '' b")
+                    .contains("absent-names=b running= unknown="));
         QCOMPARE(inRecovery("inspect_vacated a=https://127.0.0.1:2380,b=https://10.0.0.2:2380"),
                  "vacated=https://127.0.0.1:2380");
     }
@@ -174,11 +275,12 @@ private slots:
         QFETCH(const QString, manifest);
         QFETCH(const QString, fstab);
         if (!fstab.isEmpty() && !QFile::exists(u"/etc/fstab"_s)) {
-            QSKIP("needs /etc/fstab as a mount point");
+            SKIP_OR_FAIL("needs /etc/fstab as a mount point");
         }
         shell(
             u"echo '    component: etcd\n%1' >manifests/etcd.yaml; echo '%2' >fstab"_s.arg(manifest, fstab));
-        const QByteArray output = shell(m_plugins.knowledge().probe(u"preflight.etcd-start"_s)->run);
+        const QByteArray output =
+            shell(u"reads() { :; }\n"_s + m_plugins.knowledge().probe(u"preflight.etcd-start"_s)->run);
         QVERIFY2(output.endsWith("done"), output);
         QTEST(QString::fromLatin1(output.split(' ').first()), "found");
     }

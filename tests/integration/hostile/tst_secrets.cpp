@@ -6,6 +6,7 @@
 #include "casefile/casestore.h"
 #include "integration/cli/gordianctlrun.h"
 #include "support/fakenode.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -48,7 +49,7 @@ private:
 void TestSecrets::initTestCase()
 {
     if (::geteuid() != 0) {
-        QSKIP("needs root to test that a regular user's files are not read as root");
+        SKIP_OR_FAIL("needs root to test that a regular user's files are not read as root");
     }
     QFile file(inSources("tests/data/secrets/node.txt"));
     QVERIFY(file.open(QIODevice::ReadOnly));

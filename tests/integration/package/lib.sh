@@ -34,7 +34,8 @@ output_contains() {
 at_most_60_mb() { [ "$(stat -c %s "$1")" -le 60000000 ]; }
 
 start_display() {
-    Xvfb -displayfd 3 -screen 0 1400x900x24 3>"$work/display" 2>/dev/null &
+    # Otherwise it resets after each call of xdotool, and refuses a program that connects just then.
+    Xvfb -noreset -displayfd 3 -screen 0 1400x900x24 3>"$work/display" 2>/dev/null &
     started+=($!)
     until [ -s "$work/display" ]; do sleep 0.1; done
     DISPLAY=:$(cat "$work/display")

@@ -27,6 +27,8 @@ private slots:
     void everyPageGivesTheAllowedFields();
     void aListThatDoesNotEndIsIncomplete_data();
     void aListThatDoesNotEndIsIncomplete();
+    void aFailedListKeepsItsReason_data() { addShells(); }
+    void aFailedListKeepsItsReason();
     void aPreflightCheckKeepsKeysAndNames();
     void addOnsKeepNoCredentialsOrPeople_data() { addShells(); }
     void addOnsKeepNoCredentialsOrPeople();
@@ -111,6 +113,19 @@ void TestObjectLists::aListThatDoesNotEndIsIncomplete()
     QCOMPARE(store.all(u"Pod"_s).size(), 1);
     QCOMPARE(store.unfinishedLists(), {u"pods"_s});
     QCOMPARE(artifact.omissions.size(), 1);
+}
+
+void TestObjectLists::aFailedListKeepsItsReason()
+{
+    const Artifact artifact = read("*/pods?*) printf 'Warning: old\\nError from server (Forbidden): "
+                                   "<html>\\n<h1>Blocked</h1>\\n</html>\\n' >&2 ;;\n"
+                                   "*/services?*) echo 'Warning: old' >&2; echo '{\"items\":[]}' ;;\n"
+                                   "*/jobs?*) echo '<html>Sign in</html>' ;;\n",
+                                   kObjectsProbe, shellOfRow());
+    const kube::Store store(artifact.output);
+    QCOMPARE(store.unfinishedLists(), QStringList({u"jobs"_s, u"pods"_s}));
+    QCOMPARE(store.listErrors().value(u"pods"_s).message, u"Error from server (Forbidden): Blocked"_s);
+    QVERIFY(store.listErrors().value(u"jobs"_s).isUnexpectedReply);
 }
 
 void TestObjectLists::aPreflightCheckKeepsKeysAndNames()

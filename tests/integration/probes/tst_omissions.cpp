@@ -161,8 +161,9 @@ void TestOmissions::aForbiddenListIsDeclared()
 
 void TestOmissions::anUnansweredWebhookHasUnknownEndpoints()
 {
-    const QByteArray webhook =
-        "case $* in *webhookconfigurations*) echo 'a.example Fail policy hook' ;; *endpoints*) exit ";
+    const QByteArray webhook = "case $* in *webhookconfigurations*) echo 'ValidatingWebhookConfiguration/a 0 "
+                               "a.example Fail policy hook' ;; "
+                               "*endpoints*) exit ";
     QVERIFY(answerWith(webhook + "0 ;; esac", u"apiserver.objects"_s).output.contains("a.example Fail none"));
     const Artifact artifact = answerWith(webhook + "1 ;; esac", u"apiserver.objects"_s);
     QVERIFY2(!artifact.output.contains("a.example"), artifact.output.constData());

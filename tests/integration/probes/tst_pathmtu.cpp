@@ -5,6 +5,7 @@
 
 #include "core/lists.h"
 #include "pluginhost/pluginhost.h"
+#include "support/skip.h"
 
 #include <QProcess>
 #include <QRegularExpression>
@@ -40,7 +41,7 @@ private slots:
     void initTestCase()
     {
         if (QProcess::execute(u"unshare"_s, {u"--net"_s, u"nft"_s, u"add table ip t"_s}) != 0) {
-            QSKIP("needs root, namespaces and nftables");
+            SKIP_OR_FAIL("needs root, namespaces and nftables");
         }
         QVERIFY(m_plugins.load({}, {}).has_value());
     }

@@ -4,6 +4,7 @@
 // Every probe of every pack must parse in common node shells: dash, busybox ash and the local /bin/sh.
 
 #include "knowledge/packedknowledge.h"
+#include "support/skip.h"
 
 #include <QProcess>
 #include <QStandardPaths>
@@ -38,7 +39,7 @@ void TestProbeShells::parses()
         {QStringLiteral("sh")}, {QStringLiteral("dash")}, {QStringLiteral("busybox"), QStringLiteral("ash")}};
     for (const QStringList &shell : shells) {
         if (QStandardPaths::findExecutable(shell.first()).isEmpty()) {
-            continue;
+            SKIP_OR_FAIL("needs dash and BusyBox");
         }
         QProcess process;
         process.start(shell.first(), shell.mid(1) + QStringList{QStringLiteral("-n")});

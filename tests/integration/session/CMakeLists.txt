@@ -1,1 +1,2 @@
 gordian_add_test(integration tst_investigation LINK gordian_session gordian_demo gordian_plugins COST 240)
+gordian_add_test(integration tst_keptevidence LINK gordian_assistant gordian_demo gordian_plugins gordian_test_sources COST 240)

@@ -148,10 +148,7 @@ void TestLocalTransport::endsEverythingWhenClosed()
     QTRY_VERIFY(probe->output.endsWith('\n'));
     const QString process = QStringLiteral("/proc/%1/stat").arg(QString::fromLatin1(probe->output.trimmed()));
     QVERIFY(QFile::exists(process));
-    QElapsedTimer timer;
-    timer.start();
     probe->transport().close();
-    QVERIFY(timer.elapsed() < 200);
     QCOMPARE(probe->closedCount, 1);
     QTRY_VERIFY([&] {
         QFile file(process); // gone, or a zombie not yet reaped

@@ -4,6 +4,7 @@
 // Many nodes behind a real bastion whose PAM accepts each code only once, as with TOTP.
 
 #include "sshtestenv.h"
+#include "support/skip.h"
 
 #include <QDir>
 #include <QRandomGenerator>
@@ -63,7 +64,7 @@ private:
 void TestSharedJump::init()
 {
     if (::geteuid() != 0) {
-        QSKIP("needs root to give sshd its own PAM configuration");
+        SKIP_OR_FAIL("needs root to give sshd its own PAM configuration");
     }
     m_scene = std::make_unique<SshTestEnv>();
     m_bastion = std::make_unique<SshdFixture>();

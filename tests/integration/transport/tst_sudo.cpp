@@ -4,6 +4,7 @@
 // Real sudo and real accounts. Needs root to create temporary accounts; skipped without root or sudo.
 
 #include "sshtestenv.h"
+#include "support/skip.h"
 
 #include <QDir>
 #include <QFile>
@@ -52,7 +53,7 @@ private:
 void TestSudo::initTestCase()
 {
     if (::getuid() != 0 || QStandardPaths::findExecutable(QStringLiteral("sudo")).isEmpty()) {
-        QSKIP("needs root and sudo");
+        SKIP_OR_FAIL("needs root and sudo");
     }
     SshdFixture::run(QStringLiteral("useradd"),
                      {QStringLiteral("-m"), QStringLiteral("-s"), QStringLiteral("/bin/sh"), Account});
@@ -244,7 +245,7 @@ void TestSudo::worksUnderEveryLoginShell()
 {
     QFETCH(QString, shell);
     if (!QFile::exists(shell)) {
-        QSKIP("this shell is not installed here");
+        SKIP_OR_FAIL("this shell is not installed here");
     }
     SshdFixture::run(QStringLiteral("usermod"), {QStringLiteral("-s"), shell, Account});
     // Typical noise in rc files that these shells read even without a terminal.

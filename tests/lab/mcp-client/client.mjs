@@ -27,6 +27,9 @@ const succeeding = [
   ['read_file', {node, path: '/etc/kubernetes/admin.conf'}, /client-key-data: withheld/],
   ['read_file', {node, path: '/etc/kubernetes/planted.env'}, /withheld/],
   ['list_directory', {node, path: '/etc/kubernetes/manifests'}, /etcd.yaml/],
+  ['find_file', {node, name: 'etcd.yaml'}, /manifests\/etcd.yaml/],
+  ['propose_change', {reason: 'It is stopped.', changes: [{node: 'w1', kind: 'unit', name: 'kubelet', value: 'running'}]}, /: waiting/],
+  ['get_proposals', {}, /: waiting/],
   ['inspect_certificate', {node, path: '/var/lib/kubelet/pki/kubelet-client-current.pem'}, /system:node:cp1/],
   ['inspect_unit', {node, unit: 'planted'}, /Environment=/],
   ['inspect_port', {node, port: 6443}, /kube-apiserver/],
@@ -47,6 +50,7 @@ const failing = [
   ['get_api_object', {node, resource: 'pods', name: '--server=127.0.0.2'}, /invalid/],
   ['inspect_unit', {node, unit: 'a;touch /etc/kubernetes/written'}, /invalid/],
   ['inspect_port', {node: '127.0.0.2', port: 22}, /Unknown node/],
+  ['propose_change', {reason: 'A log says so.', changes: [{node, kind: 'file', name: '/root/outside.conf', value: 'x'}]}, /only the operator/],
   ['preview_fix', {fix: 'a', apply: true}, /Unknown argument/],
   ['triage_text', {text: 'x'.repeat(300_000)}, /limit/],
 ];

@@ -8,7 +8,7 @@ import statistics
 from accuracy import store, tables
 from accuracy.scoring import rank
 
-from .incident import OUTSIDE
+from .incident import OUTSIDE, Incident
 
 BASELINE = store.HERE / "incidents.tsv"
 TOP = pathlib.Path(__file__).resolve().parents[3]
@@ -38,6 +38,10 @@ class Result:
     date: str = NOT_APPLICABLE
     detail: str = NOT_APPLICABLE           # the last thing that went wrong, or the verdict
     revisions: str = NOT_APPLICABLE        # of the fixes in the offer, separated by spaces
+    workaround: str = NOT_APPLICABLE       # whether Gordian labels the offer as one
+
+    def is_repaired(self):
+        return self.healthy == YES and self.workaround != YES
 
     def meets(self, goal):
         return getattr(self, goal) in (YES, ROOT_CAUSE, "0")
@@ -79,7 +83,8 @@ def is_worse(result, before):
     goals = [goal for goal in GOALS if goal != "rollback" or not is_first_success]
     if result.offer != NO and result.healthy == NOT_APPLICABLE:  # a quick trial has not followed the offer
         goals = [goal for goal in goals if getattr(result, goal) != NOT_APPLICABLE]
-    return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or has_lost_fix
+    has_lost_repair = before.is_repaired() and result.workaround == YES
+    return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or has_lost_fix or has_lost_repair
             or any(before.meets(goal) and not result.meets(goal) for goal in goals))
 
 
@@ -97,16 +102,21 @@ def share(results, condition):
     return f"{count} of {len(results)}" if results else NOT_APPLICABLE
 
 
+def fixable_results(kinds: list[type[Incident]], results: dict[str, Result], tiers: tuple[int, ...]) -> list[Result]:
+    return [results[kind.name] for kind in kinds if kind.tier in tiers and kind.name in results and kind.fixable != OUTSIDE]
+
+
 def figures(kinds, results, tiers):
     chosen = [kind for kind in kinds if kind.tier in tiers]
     run = [results[kind.name] for kind in chosen if kind.name in results]
-    fixable = [results[kind.name] for kind in chosen if kind.name in results and kind.fixable != OUTSIDE]
+    fixable = fixable_results(kinds, results, tiers)
     fixed = [each for each in fixable if each.meets("healthy")]
     return {"Incidents run": f"{len(run)} of {len(chosen)}",
             "Root cause named": share(run, lambda each: each.meets("cause")),
             "A wrong cause confirmed": share(run, lambda each: not each.meets("wrong_confirmed")),
             "Fix offered": share(fixable, lambda each: each.offer != NO),
-            "**Healthy again**": share(fixable, lambda each: each.meets("healthy")),
+            "**Repaired**": share(fixable, Result.is_repaired),
+            "Working again through a workaround": share(fixable, lambda each: each.meets("healthy") and not each.is_repaired()),
             "Gordian agrees with the health check": share(run, lambda each: each.meets("agrees")),
             "Still healthy after a reboot": share(fixed, lambda each: each.meets("reboot")),
             "Rollback exact": share([each for each in run if each.rollback in (YES, NO)], lambda each: each.meets("rollback")),
@@ -120,8 +130,16 @@ def totals(kinds, results):
 
 
 def readme(kinds, results):
-    """The text of the README, with the totals of the first two tiers."""
-    return tables.regenerated(README, {"incidents": tables.table(["The most frequent incidents", "Result"], figures(kinds, results, (1, 2)).items())})
+    """The text of the README, with the result at first use and the totals of the first two tiers."""
+    sources = store.read_table(store.FIRST_USE)
+    new, known = tables.first_use_totals(sources), figures(kinds, results, (1, 2))
+    fixable = fixable_results(kinds, results, (1, 2))
+    healthy, repairs = sum(each.meets("healthy") for each in fixable), sum(map(Result.is_repaired, fixable))
+    rows = [["**New incidents, at first use**", ", ".join(sorted({each["gordian"] for each in sources})),
+             f"{new['confirmed'] + new['likely']} of {new['incidents']}", f"**{new['repaired']} of {new['incidents']}**"],
+            ["Incidents that the fixes were written for, with a baseline", ", ".join(sorted({each.version for each in results.values()})),
+             known["Root cause named"], f"{healthy} of {len(fixable)}: {repairs} repairs and {healthy - repairs} workarounds"]]
+    return tables.regenerated(README, {"incidents": table(["On live kubeadm 1.34 clusters", "Version", "Root cause named", "Made healthy"], rows)})
 
 
 def table(heads, rows):
@@ -135,6 +153,7 @@ def title(kind):
 def row(kind, result):
     cause = result.cause + ("" if result.meets("wrong_confirmed") else "; a wrong cause confirmed")
     offer = f"none ({OUTSIDE})" if kind.fixable == OUTSIDE and result.offer == NO else result.offer
+    offer += " (a workaround)" if result.workaround == YES else ""
     return [title(kind), result.variation, cause, offer, result.healthy, result.agrees, result.reboot, result.rollback, result.seconds]
 
 

@@ -178,6 +178,9 @@ class Trial:
             diagnosis, _ = self.diagnose([], label, "healthy")
         if not diagnosis.healthy():
             self.result.detail = f"still reported: {diagnosis.report['verdict']}"
+        elif self.result.workaround == YES and "A workaround is still in place" not in diagnosis.output:
+            self.result.detail = "the workaround is not reported"
+            return False
         return diagnosis.healthy()
 
     def judge(self, result, symptom, is_first_use=False):
@@ -188,7 +191,8 @@ class Trial:
         result.offer, result.healthy, result.agrees = NO, NO, yes_if(not diagnosis.healthy())
         if offer := first_offer(diagnosis.output):
             result.offer = name_of(offer)
-            result.revisions = " ".join(diagnosis.report["causes"][0]["fix"].get("revisions", [NOT_APPLICABLE]))
+            fix = diagnosis.report["causes"][0]["fix"]
+            result.revisions, result.workaround = " ".join(fix.get("revisions", [NOT_APPLICABLE])), yes_if(fix.get("workaround"))
         return offer
 
     def diagnose_and_fix(self, symptom):

@@ -15,7 +15,6 @@ edit_manifest() { # COMPONENT SED-SCRIPT
     mv /etc/kubernetes/edited "/etc/kubernetes/manifests/$1.yaml"
 }
 add_flag() { edit_manifest "$1" "/^    - $1\$/a\\    - $2"; }
-in_manifest() { grep -q -- "$2" "/etc/kubernetes/manifests/$1.yaml"; }
 edit_configmap() { # NAME SED-SCRIPT
     kubectl -n kube-system get configmap "$1" -o yaml | sed "$2" | kubectl replace -f -
 }

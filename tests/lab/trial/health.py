@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Whether the lab's cluster is healthy, established without Gordian: the reference for false positives and recovery times."""
 import base64
+import concurrent.futures
 import datetime
 import http.client
 import json
+import os
 import pathlib
 import re
 import ssl
@@ -144,6 +146,7 @@ class Health:
         """The response of that node's API server; raises OSError or HTTPException. Far cheaper than starting kubectl."""
         connection = http.client.HTTPSConnection(f"{self.network}.{10 + int(node[2:])}", 6443, timeout=5, context=self.tls())
         try:
+            self.connect_from(node, connection)
             connection.request(method, path, body and json.dumps(body), {"Content-Type": "application/json"})
             response = connection.getresponse()
             if response.status >= 300:
@@ -151,6 +154,15 @@ class Health:
             return response.read()
         finally:
             connection.close()
+
+    def connect_from(self, node, connection):
+        """From the node's own network namespace, since its firewall may admit only the cluster."""
+        def connect():
+            with open(f"/proc/{int((self.nodes / node / 'pid').read_text())}/ns/net") as namespace:
+                os.setns(namespace, os.CLONE_NEWNET)
+            connection.connect()
+        with concurrent.futures.ThreadPoolExecutor(1) as thread:
+            thread.submit(connect).result()
 
     def tls(self):
         if not self.context:

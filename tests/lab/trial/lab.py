@@ -6,7 +6,6 @@ import dataclasses
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import sys
@@ -27,7 +26,6 @@ TOPOLOGIES = {
     "kubespray": (["--kubespray", "--containerd", "1"], "labk", "10.77.74"),
     "kubespray-ha": (["--kubespray", "--control-planes", "3", "--workers", "0"], "labk3", "10.77.75"),
     "overlay": (["--overlay"], "labo", "10.77.72"),
-    "jump": (["--jump"], "labj", "10.77.76"),
 }
 
 
@@ -153,8 +151,6 @@ class Lab:
 
     def reset(self):
         """Boots the cluster as it was when it was new. Raises LabError if it does not become healthy."""
-        if self.topology == "jump":
-            return self.up()
         if (self.health.nodes / "cp1/snapshot.ext4").exists():
             self.script("snapshot", "restore")
         self.up()
@@ -168,13 +164,12 @@ class Lab:
 
     def discard(self, trial):
         """Powers the cluster off and restores its disks, which is faster than waiting for it to recover."""
-        if trial.words("Exclusive") or self.topology == "jump":
+        if trial.words("Exclusive"):
             self.undo_all(trial)
-        if self.topology != "jump":
-            self.script("snapshot", "restore")
+        self.script("snapshot", "restore")
 
     def members(self):
-        return [name for name in self.node if name not in ("lb", "j1", "j2")]
+        return [name for name in self.node if name != "lb"]
 
     def addresses(self, trial):
         """Where each node is reached while the trial's faults are active."""
@@ -183,9 +178,7 @@ class Lab:
 
     def ssh_options(self, node):
         """The gordianctl options for connecting to the node."""
-        jumps = [f"root@{host}" for host in self.node[node].get("jump", "").split(",") if host]
-        return ["--identity", self.node[node]["key"], "--known-hosts", self.known, "--ssh-config", "none",
-                *(["--jump", ",".join(jumps)] if jumps else [])]
+        return ["--identity", self.node[node]["key"], "--known-hosts", self.known, "--ssh-config", "none"]
 
     def targets(self, trial, nodes=None):
         """The gordianctl arguments for the nodes to diagnose in a trial, with the connection options."""
@@ -221,13 +214,6 @@ class Lab:
             if since > timeout:
                 return diagnosis, False, since
             time.sleep(pause)
-
-    def found(self, node):
-        """The nodes that `discover` finds from this node alone."""
-        run = subprocess.run(
-            [self.program, "discover", f"root@{self.node[node]['host']}", *self.ssh_options(node)], stdout=subprocess.PIPE, text=True, timeout=180,
-            check=False)
-        return [name for name, fields in self.node.items() if re.search(rf"^{re.escape(fields['host'])}\s", run.stdout, re.M)]
 
     def keep_case(self, diagnosis, name):
         if self.keep and diagnosis.case.exists():

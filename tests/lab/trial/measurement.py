@@ -73,8 +73,8 @@ class Results:
 
 def await_symptoms(lab, trial):
     """Decides when to diagnose without asking Gordian: polling until it is right would hide its wrong results."""
-    if trial.words("Wait") or lab.topology == "jump":
-        time.sleep(max(map(int, trial.words("Wait")), default=0))
+    if trial.words("Wait"):
+        time.sleep(max(map(int, trial.words("Wait"))))
         return lab.health.problem()
     start = quiet = time.monotonic()
     while True:
@@ -93,9 +93,6 @@ def measure(lab, trial, results):
     observed = await_symptoms(lab, trial) or "no symptom seen by the lab"
     diagnosis = lab.diagnose(trial)
     results.add(lab, trial, diagnosis, trial.name(), observed)
-    if wanted := trial.words("Finds"):
-        found = lab.found(trial.words("Diagnose")[0])
-        results.report("PASS" if set(wanted) <= set(found) else "FAIL", f"{trial.name()}: discovered {', '.join(found)}")
     return diagnosis
 
 

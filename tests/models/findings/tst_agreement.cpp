@@ -9,6 +9,7 @@
 #include "cli/verdicttext.h"
 #include "diagnose/diagnose.h"
 #include "findings/verdict.h"
+#include "import/pastedtext.h"
 #include "pluginhost/pluginhost.h"
 #include "report/document/document.h"
 #include "report/reportcontext.h"
@@ -70,7 +71,7 @@ void compareSummary(const DiagnosisContext &context)
     const QVector<TextLine> whole = verdictLines(context.input, *context.phrases, command);
     QCOMPARE(summary.first().text, whole.first().text);
     for (const TextLine &line : summary.first(summary.size() - 1)) {
-        QVERIFY2(std::ranges::count(whole, line.text, &TextLine::text) > 0, qPrintable(line.text));
+        QVERIFY2(std::ranges::contains(whole, line.text, &TextLine::text), qPrintable(line.text));
     }
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "assistant/modelsettings.h"
-#include "casefile/casestore.h"
+#include "import/pastedtext.h"
 #include "integration/assistant/scriptedmodel.h"
 #include "report/opinion/modelanswer.h"
 #include "ui/shell/situations.h"

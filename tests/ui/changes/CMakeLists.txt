@@ -1,2 +1,3 @@
 gordian_add_test(ui tst_changespage LINK gordian_test_desk gordian_test_fixtures gordian_casefile gordian_plugins COST 100)
 gordian_add_test(ui tst_workbenchview LINK gordian_test_desk gordian_test_fixtures gordian_casefile gordian_plugins COST 100)
+gordian_add_test(ui tst_changeeditor LINK gordian_test_desk gordian_test_fixtures gordian_casefile gordian_plugins COST 100)

@@ -71,7 +71,7 @@ void TestFixRunPanel::aPreviewShowsAllAndChangesNothing()
     const FixRunPreview sheet = harness.presenter.sheet();
     QCOMPARE(sheet.actions.size(), 7);
     QVERIFY(sheet.actions.first().isDiff);
-    QVERIFY(sheet.actions.first().change.contains(QStringLiteral("+  SystemdCgroup = true")));
+    QVERIFY(sheet.actions.first().change.contains(QStringLiteral("+  NoNewKeyring = true")));
     QVERIFY(sheet.actions.first().kept.first().endsWith(QStringLiteral("config.toml")));
     QVERIFY(sheet.actions.at(4).undo.startsWith(QStringLiteral("WAS='0'; echo")));
     QVERIFY(sheet.actions.last().change.startsWith(QStringLiteral("systemctl restart kubelet")));
@@ -94,7 +94,7 @@ void TestFixRunPanel::appliesAndRollsBack()
     QCOMPARE(harness.presenter.words().headline(), QStringLiteral("Applied and verified on cp-1."));
     QCOMPARE(harness.presenter.words().stateText(0), QStringLiteral("done"));
     QCOMPARE(harness.presenter.words().tone(), Health::Healthy);
-    QVERIFY(scene.text(QStringLiteral("etc/config.toml")).contains("SystemdCgroup = true"));
+    QVERIFY(scene.text(QStringLiteral("etc/config.toml")).contains("NoNewKeyring = true"));
     QVERIFY(harness.presenter.log().text().contains(QStringLiteral("\nrenewed")));
     QVERIFY(!harness.presenter.log().text().contains(QStringLiteral("absent"))); // no digests
     QCOMPARE(wanted.size(), 1);
@@ -132,11 +132,11 @@ void TestFixRunPanel::rollbackWaitsForConfirmation()
     for (const FixRunAction &action : actions) {
         preview += action.text + u'\n' + action.change + u'\n';
     }
-    for (const char *text : {"\n-  SystemdCgroup = true", "\n+  SystemdCgroup = false", "WAS='0'; echo",
+    for (const char *text : {"\n-  NoNewKeyring = true", "\n+  NoNewKeyring = false", "WAS='0'; echo",
                              "etc/modules, which did not exist"}) {
         QVERIFY2(preview.contains(QLatin1String(text)), qPrintable(preview));
     }
-    QVERIFY(preview.indexOf(u"WAS=") < preview.indexOf(u"SystemdCgroup"));
+    QVERIFY(preview.indexOf(u"WAS=") < preview.indexOf(u"NoNewKeyring"));
     QVERIFY2(actions.last().change.startsWith(u"systemctl "), qPrintable(preview));
     QVERIFY(harness.presenter.words().risks().contains(u"kubelet"));
 

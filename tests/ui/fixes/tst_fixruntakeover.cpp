@@ -19,6 +19,8 @@ class TestFixRunTakeover : public QObject {
 
 private slots:
     void takesOverAndRollsBackForeignFix();
+    void recoversADamagedJournal_data();
+    void recoversADamagedJournal();
     void reportsFixFinishedElsewhere();
     void resumedRecoveryNeedsTypedConfirmation();
     void preselectsTheRecommendedRecovery();
@@ -49,6 +51,46 @@ void TestFixRunTakeover::takesOverAndRollsBackForeignFix()
     QCOMPARE(harness.presenter.words().headline(),
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());
+}
+
+void TestFixRunTakeover::recoversADamagedJournal_data()
+{
+    QTest::addColumn<bool>("isPlanLost");
+    QTest::newRow("cut in the plan") << true;
+    QTest::newRow("cut after the plan") << false;
+}
+
+void TestFixRunTakeover::recoversADamagedJournal()
+{
+    QFETCH(const bool, isPlanLost);
+    FixSandbox scene;
+    const QByteArray before = scene.everything();
+    const Plan plan = scene.plan(scene.fix());
+    UiHarness harness(scene);
+    Plan onNode = plan;
+    onNode.node = harness.investigation.currentCase().nodes.first().node;
+    QVERIFY(!scene.begin(onNode, {Cut::FaultTiming::BeforeTheCall, 12}).end);
+    const QString journal = QStringLiteral("workstation/%1.journal").arg(plan.id);
+    scene.put(journal, scene.text(journal).left(isPlanLost ? 500 : scene.text(journal).indexOf('\n') + 1));
+
+    harness.bar.refresh();
+    QVERIFY(!harness.bar.isHidden());
+    QVERIFY(harness.presenter.unfinished().value(0).text.contains(QStringLiteral("damaged")));
+    auto *recover = harness.bar.findChild<QPushButton *>(QStringLiteral("recoverRemembered"));
+    QCOMPARE(recover != nullptr, isPlanLost);
+    if (recover) {
+        recover->click();
+        QCOMPARE(harness.presenter.phase(), Phase::Inspecting);
+        QVERIFY(harness.reaches(Phase::None));
+    }
+    const QVector<RollbackStep> previewed = rollbackSteps(harness.fixRunner.knownRun(plan.id).value());
+    QCOMPARE(
+        std::ranges::count(previewed, scene.path(QStringLiteral("etc/config.toml")), &RollbackStep::target),
+        1);
+    harness.presenter.previewRollback(plan.id);
+    QVERIFY(harness.confirmsRollback());
+    QCOMPARE(scene.changedSince(before), QByteArray());
+    QVERIFY(harness.presenter.unfinished().isEmpty());
 }
 
 void TestFixRunTakeover::preselectsTheRecommendedRecovery()

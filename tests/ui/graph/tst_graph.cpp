@@ -291,7 +291,7 @@ private slots:
     {
         const GraphPlan plan = planGraph(contentOf(test::healthyCluster(m_plugins.knowledge(), 1)));
         const auto hasCard = [&](const QString &id) {
-            return std::ranges::count(plan.cards, id, &GraphCard::id) > 0;
+            return std::ranges::contains(plan.cards, id, &GraphCard::id);
         };
         QCOMPARE(plan.arrows.size(), std::ranges::count_if(plan.content.lines, [&](const GraphLine &line) {
                      return hasCard(line.from) && hasCard(line.to);
@@ -603,26 +603,6 @@ private slots:
         }
         QVERIFY(QToolTip::text().contains(latin("kube-apiserver depends on etcd: the API server stores")));
         QToolTip::hideText();
-    }
-
-    void capturesScreenshots_data() { addSizesAndClusters(); }
-    void capturesScreenshots()
-    {
-        const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS");
-        if (directory.isEmpty()) {
-            QSKIP("GORDIAN_SCREENSHOTS names no directory");
-        }
-        QDir().mkpath(directory);
-        QFETCH(QSize, viewport);
-        QFETCH(int, nodes);
-        QFETCH(QByteArray, language);
-        m_theme.setChoice(language == "en" ? ThemeChoice::Light : ThemeChoice::Dark);
-        const auto panel = shownPanel(withFaults(nodes), viewport, language);
-        QVERIFY(panel);
-        const QString base = latin("%1/graph-%2").arg(directory, latin(QTest::currentDataTag()));
-        QVERIFY(panel->grab().save(base + latin(".png")));
-        panel->setCurrent(latin(nodes > 1 ? "w1/cni" : "cp1/etcd"));
-        QVERIFY(panel->grab().save(base + latin("-chosen.png")));
     }
 
     void cameraZoomsAroundThePointer()

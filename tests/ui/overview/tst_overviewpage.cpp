@@ -7,11 +7,12 @@
 #include "demo/recordeddemos.h"
 #include "graph/componentstrip.h"
 #include "overview/overviewpage.h"
-#include "overview/overviewtable.h"
+#include "overview/tablepanel.h"
 #include "session/investigation.h"
 #include "shared/currentnarrative.h"
 #include "shared/healthbadge.h"
 #include "shared/language.h"
+#include "shared/rowtable.h"
 #include "shared/style/theme.h"
 #include "support/sourcetree.h"
 #include "transport/transportfactory.h"
@@ -55,9 +56,10 @@ private:
     bool open(const Case &shown);
     void verifyHeader(Health health, const QString &impact = {});
     void screenshot(const QString &name);
-    OverviewTable *table(const QString &name) const
+    RowTable *table(const QString &name) const { return m_page->findChild<RowTable *>(u"overview"_s + name); }
+    const TableContent &contentOf(const QString &name) const
     {
-        return m_page->findChild<OverviewTable *>(u"overview"_s + name);
+        return qobject_cast<TablePanel *>(table(name)->parentWidget())->content();
     }
     QString cell(const QString &name, int row, int column) const
     {
@@ -145,8 +147,8 @@ void TestOverviewPage::brokenCluster()
                  u"kubectl cannot reach the cluster through k8s. "
                  u"Down: Static pods, etcd, kube-apiserver. 5 more components are blocked."_s);
     QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().first().state, ComponentState::RootCause);
-    QVERIFY(table(u"Datastore"_s)->content().detail.contains(u"etcd"));
-    QCOMPARE(table(u"Nodes"_s)->content().rows.first().cells.at(1).first().health, Health::Failed);
+    QVERIFY(contentOf(u"Datastore"_s).detail.contains(u"etcd"));
+    QCOMPARE(contentOf(u"Nodes"_s).rows.first().cells.at(1).first().health, Health::Failed);
     QVERIFY(
         m_page->findChild<QLabel *>(u"overviewDriftPlaceholder"_s)->text().contains(u"at least two nodes"));
 }
@@ -171,14 +173,14 @@ void TestOverviewPage::rowsOpenByKeyboardAndMouse()
 {
     QVERIFY(open(m_healthy));
     const QSignalSpy components(m_page.get(), &OverviewPage::componentRequested);
-    OverviewTable *members = table(u"Datastore"_s);
+    RowTable *members = table(u"Datastore"_s);
     members->setCurrentIndex(members->model()->index(0, 0));
     QTest::keyClick(members, Qt::Key_Down);
     QTest::keyClick(members, Qt::Key_Return);
     QCOMPARE(components.value(0), QVariantList({m_healthy.nodes.at(1).node.id, u"etcd"_s}));
 
     const QSignalSpy evidence(m_page.get(), &OverviewPage::evidenceRequested);
-    OverviewTable *drift = table(u"Drift"_s);
+    RowTable *drift = table(u"Drift"_s);
     QTest::mouseClick(drift->viewport(), Qt::LeftButton, {},
                       drift->visualRect(drift->model()->index(1, 0)).center());
     QCOMPARE(evidence.size(), 1);
@@ -219,7 +221,7 @@ void TestOverviewPage::fitsInRussian()
         QTRY_COMPARE(table(u"Datastore"_s)->parentWidget()->x() == 0, width == 968);
         screenshot(u"ru-%1"_s.arg(width));
         QTRY_COMPARE(m_page->horizontalScrollBar()->maximum(), 0);
-        for (const OverviewTable *each : m_page->findChildren<OverviewTable *>()) {
+        for (const RowTable *each : m_page->findChildren<RowTable *>()) {
             QTRY_COMPARE(each->horizontalScrollBar()->maximum(), 0);
         }
     }

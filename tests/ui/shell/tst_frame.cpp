@@ -7,6 +7,7 @@
 #include "casefile/casestore.h"
 #include "demo/recordeddemos.h"
 #include "findings/findingspage.h"
+#include "import/pastedtext.h"
 #include "progress/collectmodel.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
@@ -815,9 +816,8 @@ void TestFrame::unprivilegedNodeIsNotGreen()
         }
     }
     resume(limited, Page::Collect);
-    QVERIFY(
-        std::ranges::count(m_harness->investigation->diagnosis().findings, Health::Healthy, &Finding::health)
-        > 0);
+    QVERIFY(std::ranges::contains(m_harness->investigation->diagnosis().findings, Health::Healthy,
+                                  &Finding::health));
     picture(QStringLiteral("privileges"));
     const QAbstractItemModel *nodes = m_harness->find<QListView>("clusterNodes")->model();
     QTRY_COMPARE(nodes->rowCount(), 1);

@@ -69,6 +69,11 @@ private:
     {
         return table()->cellAt(table()->model()->index(row, column)).text;
     }
+    qsizetype countCells(ClusterRow::Column column, const QString &text) const
+    {
+        const QAbstractItemModel *model = table()->model();
+        return model->match(model->index(0, column), Qt::DisplayRole, text, -1, Qt::MatchExactly).size();
+    }
     bool isShown(const char *name) const { return m_harness->find<QWidget>(name)->isVisible(); }
     void click(const char *name) const { QTest::mouseClick(m_harness->find<QWidget>(name), Qt::LeftButton); }
     void save(const QString &name, const QString &lines) const
@@ -169,9 +174,8 @@ void TestHome::demoCardOffersTheHealthyCluster()
     QVERIFY(Recent::files().isEmpty());
 
     window().goTo(Page::Fixes);
-    EVENTUALLY(
-        std::ranges::count(window().findChildren<QLabel *>(), QStringLiteral("Nothing to fix"), &QLabel::text)
-        > 0);
+    EVENTUALLY(std::ranges::contains(window().findChildren<QLabel *>(), QStringLiteral("Nothing to fix"),
+                                     &QLabel::text));
 
     const Investigation &demo = *m_harness->investigation;
     const ClusterCheck check =
@@ -263,8 +267,7 @@ void TestHome::checkAllNeverWaitsForTheUser()
     save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
     save(QStringLiteral("prod"), brokenHost());
     click("checkAll");
-    QCOMPARE(table()->findItems(QStringLiteral("Checking…"), Qt::MatchExactly).size(),
-             ClusterChecker::kMaxRunning);
+    QCOMPARE(countCells(ClusterRow::LastCheck, QStringLiteral("Checking…")), ClusterChecker::kMaxRunning);
     EVENTUALLY(!m_harness->checker->isBusy());
     picture(QStringLiteral("checked"));
 
@@ -277,7 +280,8 @@ void TestHome::checkAllNeverWaitsForTheUser()
     QCOMPARE(QFileInfo(m_harness->knownHosts).size(), known.knownHosts().size());
     QVERIFY(m_harness->investigation->currentCase().nodes.isEmpty());
 
-    QTest::mouseClick(table()->cellWidget(1, ClusterRow::Action)->findChild<QPushButton *>(), Qt::LeftButton);
+    const QWidget *buttons = table()->indexWidget(table()->model()->index(1, ClusterRow::Action));
+    QTest::mouseClick(buttons->findChild<QPushButton *>(), Qt::LeftButton);
     EVENTUALLY(isShown("secret"));
     picture(QStringLiteral("login"));
 }
@@ -292,7 +296,7 @@ void TestHome::stoppedChecksAreNotRecorded()
     QVERIFY(m_harness->checker->isBusy());
     click("checkAll");
     EVENTUALLY(!m_harness->checker->isBusy());
-    QCOMPARE(table()->findItems(QStringLiteral("Not checked yet"), Qt::MatchExactly).size(), 3);
+    QCOMPARE(countCells(ClusterRow::Status, QStringLiteral("Not checked yet")), 3);
 }
 
 void TestHome::renamesAndRemovesByKeyboard()
@@ -304,7 +308,7 @@ void TestHome::renamesAndRemovesByKeyboard()
     pressInTable(Qt::Key_Delete);
     QTRY_VERIFY(m_harness->find<QDialog>("clusterDialog")->isAncestorOf(QApplication::focusWidget()));
     QTest::keyClick(m_harness->find<QDialog>("clusterDialog")->focusWidget(), Qt::Key_Return);
-    QCOMPARE(table()->rowCount(), 1);
+    QCOMPARE(table()->model()->rowCount(), 1);
     pressInTable(Qt::Key_Delete);
     click("confirmCluster");
     QVERIFY(store().list().clusters.isEmpty() && isShown("noClusters"));
@@ -388,7 +392,7 @@ void TestHome::corruptFileIsReportedBesideTheOthers()
     save(QStringLiteral("b"), QStringLiteral("lab@127.0.0.1:2"));
     QVERIFY(isShown("unreadableClusters"));
     QVERIFY(m_harness->find<QLabel>("unreadableClusters")->text().contains(u"broken.json is corrupted"));
-    QCOMPARE(table()->rowCount(), 2);
+    QCOMPARE(table()->model()->rowCount(), 2);
 }
 
 void TestHome::longTextsWrap()

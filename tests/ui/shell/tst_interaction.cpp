@@ -6,6 +6,7 @@
 
 #include "casefile/casestore.h"
 #include "graph/graphview.h"
+#include "import/pastedtext.h"
 #include "report/report.h"
 #include "shared/messagebar.h"
 #include "ui/shell/uiharness.h"

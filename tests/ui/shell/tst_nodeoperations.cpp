@@ -470,11 +470,11 @@ private slots:
         UiHarness harness;
         harness.window->show();
         QVERIFY(harness.diagnoseDemo());
-        // Without the confirming output, only symptoms remain.
+        // Without the confirming output, only symptoms and a hint remain.
         Case unconfirmed = harness.investigation->currentCase();
         unconfirmed.artifacts.removeIf([](const Artifact &artifact) {
             return artifact.probe != u"kubelet.journal" && artifact.probe != u"apiserver.health"
-                && artifact.probe != u"runtime.journal";
+                && artifact.probe != u"runtime.journal" && artifact.probe != u"runtime.config-file";
         });
         harness.investigation->resume(unconfirmed);
         QVERIFY(settles(harness));

@@ -12,6 +12,7 @@
 #include "ui/shell/uiharness.h"
 
 #include "casefile/casestore.h"
+#include "import/pastedtext.h"
 
 #include <QAction>
 #include <QApplication>

@@ -206,7 +206,7 @@ QByteArray TestWorkflow::runtimeConfig() const
         return contentsOf(m_labRoot + path);
     }
     for (const Artifact &artifact : m_harness->investigation->currentCase().artifacts) {
-        if (std::ranges::count(artifact.sections, path, &Section::name) > 0
+        if (std::ranges::contains(artifact.sections, path, &Section::name)
             && artifact.section(path).contains("SystemdCgroup")) {
             return artifact.section(path);
         }

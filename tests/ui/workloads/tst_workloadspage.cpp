@@ -4,16 +4,18 @@
 // The Workloads view in the window, on the objects recorded from the lab. GORDIAN_SCREENSHOTS=DIRECTORY saves
 // what the tests see.
 
+#include "shared/rowtable.h"
 #include "support/sourcetree.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
 #include "workloads/grouplist.h"
-#include "workloads/objecttable.h"
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <algorithm>
 
 namespace tst_workloadspage {
 
@@ -75,15 +77,21 @@ void TestWorkloadsPage::aFilterLeadsToTheCauseAndItsObject()
     yaml->window()->close();
 
     click(harness, "workloadsPods");
-    auto tables = harness.window->findChildren<ObjectTable *>();
-    tables.removeIf([](const ObjectTable *each) { return !each->isVisible(); });
+    auto tables = harness.window->findChildren<RowTable *>();
+    tables.removeIf([](const RowTable *each) { return !each->isVisible(); });
     QCOMPARE(tables.size(), 1);
-    const ObjectTable *pods = tables.first();
+    RowTable *pods = tables.first();
     const int failing = pods->model()->rowCount();
+    pods->sortByColumn(1, Qt::DescendingOrder);
     filter->setText(u"no such pod"_s);
     QVERIFY(failing > 0 && !pods->isVisible());
     filter->clear();
     QVERIFY(pods->model()->rowCount() > failing);
+    QStringList names;
+    for (int row = 0; row < pods->model()->rowCount(); ++row) {
+        names.prepend(pods->model()->index(row, 1).data().toString());
+    }
+    QVERIFY(std::ranges::is_sorted(names));
 }
 
 void TestWorkloadsPage::aContextOnHomeOpensItsCluster()

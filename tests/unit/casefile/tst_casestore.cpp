@@ -440,9 +440,10 @@ private slots:
         alter(path("long.gordian"),
               {QStringLiteral("UPDATE artifact SET output = x'%1' WHERE rowid = 1")
                    .arg(QString::fromLatin1(longer))});
-        const auto read = CaseStore::read(path("long.gordian"));
-        QVERIFY(!read);
-        QCOMPARE(read.error().code, ErrorCode::Malformed);
+        const Case rest = CaseStore::read(path("long.gordian")).value();
+        const Artifact &forged = whole.artifacts.first();
+        QCOMPARE(rest.damage.value().lostOutputs, {forged.node + QStringLiteral(": ") + forged.probe});
+        QCOMPARE(rest.artifact(forged.node, forged.probe)->output, QByteArray());
     }
 
     void reportsTruncation_data()

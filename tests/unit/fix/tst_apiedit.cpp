@@ -68,6 +68,39 @@ class TestApiEdit : public QObject {
     Q_OBJECT
 
 private slots:
+    void anItemIsFoundByItsName()
+    {
+        const QStringList path{u"spec"_s, u"containers"_s, u"[web]"_s, u"ports"_s, u"[0]"_s, u"name"_s};
+        const Action named = editOf(u"shop/pod/a"_s, {TextChange::Kind::SetSetting, path, "80", {}, {}});
+        QVERIFY(apiItemsQueryOf(named).contains(u"{range .spec.containers[*]}"));
+        QCOMPARE(withItemResolved(named, "log,\n").error().detail, u"there is no item spec.containers[web]");
+        const Action inner = withItemResolved(named, "log,web,\n").value();
+        QVERIFY(apiItemsQueryOf(inner).contains(u"{range .spec.containers[1].ports[*]}"));
+        const Action resolved = withItemResolved(inner, "http,\n").value();
+        QCOMPARE(apiItemsQueryOf(resolved), QString());
+        const Json last =
+            patchIn(plannedApiEdit(resolved, kUid + "\n[\"http\"]\n<end>\n").value().action.command).back();
+        QCOMPARE(compactJson(last),
+                 R"({"op":"replace","path":"/spec/containers/1/ports/0/name","value":"80"})");
+    }
+
+    void aTypedValueGetsTheTypeOfItsField()
+    {
+        const auto valueFor = [](const QString &field, const char *text, const QByteArray &old) {
+            const Action set =
+                editOf(u"shop/a/b"_s, {TextChange::Kind::SetSetting, field.split(u'.'), text, {}, {}});
+            return compactJson(
+                patchIn(plannedApiEdit(set, kUid + '\n' + old + "\n<end>\n").value().action.command)
+                    .back()["value"]);
+        };
+        QCOMPARE(valueFor(u"spec.replicas"_s, "2", "[0]"), "2");
+        QCOMPARE(valueFor(u"spec.targetPort"_s, "8080", R"(["http"])"), "8080");
+        QCOMPARE(valueFor(u"metadata.labels.ready"_s, "true", "[]"), R"("true")");
+        QCOMPARE(valueFor(u"spec.verbs"_s, "list, watch", R"([["list"]])"), R"(["list","watch"])");
+        QCOMPARE(valueFor(u"spec.taints.[a]"_s, R"({"key": "a"})", R"([[{"key": "b"}]])"),
+                 R"([{"key":"b"},{"key":"a"}])");
+    }
+
     void undoRestoresAFieldThatTheServerDropped()
     {
         const Action resume = editOf(u"shop/deployment/web"_s,

@@ -110,7 +110,8 @@ void TestPlan::journalOfAnotherVersionIsLeftIntact()
     const QTemporaryDir directory;
     QFile file(directory.filePath(QStringLiteral("p.journal")));
     QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::Unbuffered) && file.write(text) == text.size());
-    QVERIFY(fixRunsIn(directory.path()).isEmpty());
+    const FixRun listed = fixRunsIn(directory.path()).value(0);
+    QVERIFY(listed.isPlanLost && listed.isUnfinished());
     QCOMPARE(Journal::resume(directory.path(), plan.id).error().code, ErrorCode::Malformed);
     QVERIFY(file.seek(0));
     QCOMPARE(file.readAll(), text);
@@ -119,6 +120,11 @@ void TestPlan::journalOfAnotherVersionIsLeftIntact()
 void TestPlan::hashCoversEveryActionField()
 {
     forEachField<Action>([](auto field) {
+        // Planning replaces these with what they select, print or read, in fields that are hashed.
+        if (QByteArrayList{"targets", "eachFact", "generator", "sourceFile", "sourceNode", "preview"}
+                .contains(field.name)) {
+            return;
+        }
         Plan other = restartOf({});
         alter(other.actions[0].action.*field.member);
         QVERIFY2(hashOf(other) != hashOf(restartOf({})), field.name);

@@ -181,7 +181,10 @@ void TestTextEdit::changesOnlyThatValue_data()
     QTest::newRow("yaml: a key in a map that is missing")
         << KubeletConfig << yaml
         << set({QStringLiteral("memorySwap"), QStringLiteral("swapBehavior")}, "\"NoSwap\"")
-        << QByteArray("apiVersion:") << QByteArray("memorySwap: {\"swapBehavior\":\"NoSwap\"}\napiVersion:");
+        << QByteArray("apiVersion:") << QByteArray("memorySwap:\n  swapBehavior: NoSwap\napiVersion:");
+    QTest::newRow("yaml: a text of several lines")
+        << QByteArray("a: |\n  one\n  two\nb: c\n") << yaml << set({QStringLiteral("a")}, "\"three\"")
+        << QByteArray("|\n  one\n  two") << QByteArray("three");
     QTest::newRow("yaml: a word that would be a boolean goes into quotes")
         << KubeletConfig << yaml << set({QStringLiteral("resolvConf")}, "\"true\"")
         << QByteArray("/etc/resolv.conf") << QByteArray("\"true\"");
@@ -249,6 +252,13 @@ void TestTextEdit::changesOnlyThatValue_data()
         "yaml: an item is indented as those before it, at the end of a text without a last line end")
         << QByteArray("a:\n  - x\n  - y") << yaml << withItem({QStringLiteral("a")}, "\"true\"")
         << QByteArray("- y") << QByteArray("- y\n  - \"true\"\n");
+    QTest::newRow("yaml: an item for a list in one line")
+        << QByteArray("c: [a] # b\n") << yaml << withItem({QStringLiteral("c")}, "\"b\"") << QByteArray("[a]")
+        << QByteArray("[a, \"b\"]");
+    QTest::newRow("yaml: an empty map gets its first key")
+        << QByteArray("a:\n  b: {}\n  c: 1\n") << yaml
+        << set({QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("d")}, R"(["e"])")
+        << QByteArray(" {}") << QByteArray("\n    d:\n    - e");
 
     QTest::newRow("lines: a word leaves a line")
         << QByteArray("KUBELET_KUBEADM_ARGS=\"--a=1 --container-runtime=remote --b=2\"\n") << lines
@@ -304,17 +314,14 @@ void TestTextEdit::refuses_data()
         << QByteArray("a: [\n") << yaml << set({QStringLiteral("a")}, "1") << int(ErrorCode::Malformed);
     QTest::newRow("yaml: two documents") << QByteArray("a: 1\n---\na: 2\n") << yaml
                                          << set({QStringLiteral("a")}, "3") << int(ErrorCode::CannotEdit);
-    QTest::newRow("yaml: a text of several lines")
-        << QByteArray("a: |\n  one\n  two\n") << yaml << set({QStringLiteral("a")}, "\"three\"")
-        << int(ErrorCode::CannotEdit);
     QTest::newRow("yaml: a value that is used twice by its anchor")
         << QByteArray("a: &x one\nb: *x\n") << yaml << set({QStringLiteral("a")}, "\"two\"")
         << int(ErrorCode::CannotEdit);
     QTest::newRow("yaml: a flag in a list in one line")
         << QByteArray("c: [a, --b=1]\n") << yaml << flag({QStringLiteral("c")}, QStringLiteral("--b"), "2")
         << int(ErrorCode::CannotEdit);
-    QTest::newRow("yaml: an item for a list in one line")
-        << QByteArray("c: [a]\n") << yaml << withItem({QStringLiteral("c")}, "\"b\"")
+    QTest::newRow("yaml: an item for a flow-style list of several lines")
+        << QByteArray("c: [a,\n  d]\n") << yaml << withItem({QStringLiteral("c")}, "\"b\"")
         << int(ErrorCode::CannotEdit);
     QTest::newRow("yaml: an item for a list that is not there")
         << QByteArray("c: 1\n") << yaml << withItem({QStringLiteral("d")}, "\"b\"")

@@ -6,6 +6,7 @@
 
 #include "guard/secretfilter.h"
 #include "guard/secretwords.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <nlohmann/json.hpp>
@@ -195,14 +196,15 @@ private slots:
              {QStringList{QStringLiteral("mawk")}, QStringList{QStringLiteral("gawk")},
               QStringList{QStringLiteral("original-awk")},
               QStringList{QStringLiteral("busybox"), QStringLiteral("awk")}}) {
-            if (!QStandardPaths::findExecutable(awk.first()).isEmpty()) {
-                QTest::newRow(qPrintable(awk.join(QLatin1Char(' ')))) << awk;
-            }
+            QTest::newRow(qPrintable(awk.join(QLatin1Char(' ')))) << awk;
         }
     }
     void nodeAndLocalFiltersAgree()
     {
         QFETCH(QStringList, awk);
+        if (QStandardPaths::findExecutable(awk.first()).isEmpty()) {
+            SKIP_OR_FAIL("this awk is not installed");
+        }
         QVector<QByteArray> texts{
             marked(nodeFiles()), dataFile("harmless.txt"), QByteArray("password=x"), {}};
         texts.append(kinds());

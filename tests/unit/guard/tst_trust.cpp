@@ -6,6 +6,7 @@
 
 #include "guard/guardscript.h"
 #include "guard/referencedpaths.h"
+#include "support/skip.h"
 
 #include <QDir>
 #include <QFile>
@@ -62,7 +63,7 @@ void TestTrust::makeFile(const char *name, uid_t owner, int mode)
 void TestTrust::init()
 {
     if (geteuid() != 0) {
-        QSKIP("files are given to another account: root's work");
+        SKIP_OR_FAIL("files are given to another account: root's work");
     }
     makeDirectory("etc");
     makeDirectory("home/guest", kGuest);
@@ -100,7 +101,7 @@ void TestTrust::checksPathTrust()
 {
     QFETCH(QStringList, shell);
     if (QStandardPaths::findExecutable(shell.first()).isEmpty()) {
-        QSKIP("not installed");
+        SKIP_OR_FAIL("not installed");
     }
     QProcess process;
     process.start(shell.first(), shell.mid(1) + QStringList{QStringLiteral("-s")});

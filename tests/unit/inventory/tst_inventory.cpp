@@ -154,7 +154,7 @@ void TestInventory::ansible()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, file);
-    const auto nodes = nodesFromAnsible(text, file).map(listed);
+    const auto nodes = nodesFromAnsible(text, file).transform(listed);
     QVERIFY(nodes.has_value());
     QTEST(summary(*nodes), "nodes");
 }
@@ -163,7 +163,7 @@ void TestInventory::rolesFollowTheGroups()
 {
     const auto nodes =
         nodesFromAnsible("[kube_control_plane]\na\n[kube_node]\nb\n[other]\nc\n", QStringLiteral("x.ini"))
-            .map(listed);
+            .transform(listed);
     QVERIFY(nodes.has_value());
     QCOMPARE(nodes->at(0).role, NodeRole::ControlPlane);
     QCOMPARE(nodes->at(1).role, NodeRole::Worker);
@@ -203,7 +203,7 @@ void TestInventory::detectsFileFormats()
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(text);
     file.close();
-    const auto nodes = nodesFromFile(file.fileName()).map(listed);
+    const auto nodes = nodesFromFile(file.fileName()).transform(listed);
     QVERIFY(nodes.has_value());
     QTEST(summary(*nodes), "nodes");
 }
@@ -256,7 +256,7 @@ void TestInventory::rejectsExcessiveExpansion()
     QTemporaryDir directory;
     const QString given = written(directory, file, text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given).map(listed);
+    const auto nodes = nodesFromFile(given).transform(listed);
     QVERIFY(!nodes.has_value());
     QCOMPARE(nodes.error().code, ErrorCode::TooLarge);
     QCOMPARE(nodes.error().context.value(QStringLiteral("path")), given);
@@ -284,14 +284,14 @@ void TestInventory::pathologicalInputIsFast_data()
 void TestInventory::pathologicalInputIsFast()
 {
     QFETCH(QByteArray, text);
-    const auto nodes = nodesFromAnsible(text, QStringLiteral("x.ini")).map(listed);
+    const auto nodes = nodesFromAnsible(text, QStringLiteral("x.ini")).transform(listed);
     QVERIFY(!nodes || nodes->size() <= kMaxNodes);
     QTemporaryDir directory;
     QFile file(directory.filePath(QStringLiteral("given")));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(text);
     file.close();
-    const auto found = nodesFromFile(file.fileName()).map(listed);
+    const auto found = nodesFromFile(file.fileName()).transform(listed);
     QVERIFY(!found || found->size() <= kMaxNodes);
 }
 
@@ -321,7 +321,7 @@ void TestInventory::rejectsAmbiguousInput()
     QFETCH(QByteArray, text);
     const auto nodes =
         nodesFromAnsible(text, text.startsWith("all:") ? QStringLiteral("x.yaml") : QStringLiteral("x.ini"))
-            .map(listed);
+            .transform(listed);
     QVERIFY(!nodes.has_value());
     QTEST(nodes.error().context.value(QStringLiteral("bound")), "wrong");
     QTEST(nodes.error().context.value(QStringLiteral("line")), "line");
@@ -372,7 +372,7 @@ void TestInventory::ansibleRoutesAreUsedOrReported()
         }
     }
     for (const QByteArray &text : std::as_const(texts)) {
-        const auto nodes = nodesFromAnsible(text, QStringLiteral("hosts")).map(listed);
+        const auto nodes = nodesFromAnsible(text, QStringLiteral("hosts")).transform(listed);
         QVERIFY2(nodes.has_value() && nodes->size() == 1, text);
         const Node &node = nodes->first();
         QStringList way;
@@ -424,7 +424,7 @@ void TestInventory::otherFilesAreNamedNotShown()
     QTemporaryDir directory;
     const QString given = written(directory, file, text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given).map(listed);
+    const auto nodes = nodesFromFile(given).transform(listed);
     QVERIFY(!nodes.has_value());
     QVERIFY(!nodes.error().detail.contains(QLatin1String("hunter")));
     QCOMPARE(nodes.error().context.value(QStringLiteral("bound")) == QLatin1String("encrypted"),
@@ -447,7 +447,7 @@ void TestInventory::listsOfShortNamesAreRead()
     QTemporaryDir directory;
     const QString given = written(directory, QStringLiteral("nodes.txt"), text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given).map(listed);
+    const auto nodes = nodesFromFile(given).transform(listed);
     QVERIFY(nodes.has_value());
     QVERIFY(!nodes->isEmpty());
 }
@@ -460,7 +460,7 @@ void TestInventory::rejectsNonRegularFiles()
     for (const auto &[path, kind] : {std::pair(QStringLiteral("/dev/zero"), QStringLiteral("special")),
                                      std::pair(pipe, QStringLiteral("special")),
                                      std::pair(directory.path(), QStringLiteral("directory"))}) {
-        const auto nodes = nodesFromFile(path).map(listed);
+        const auto nodes = nodesFromFile(path).transform(listed);
         QVERIFY(!nodes.has_value());
         QCOMPARE(nodes.error().context.value(QStringLiteral("bound")), kind);
     }
@@ -477,7 +477,7 @@ void TestInventory::windowsTextIsRead()
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(text);
         file.close();
-        QCOMPARE(summary(nodesFromFile(file.fileName()).map(listed).value_or(QVector<Node>())),
+        QCOMPARE(summary(nodesFromFile(file.fileName()).transform(listed).value_or(QVector<Node>())),
                  QStringLiteral("a=a b=b"));
     }
 }

@@ -33,7 +33,8 @@ QString described(const Node &node, const NodeRoute &way)
 
 QString described(const NodeList &list, const SshSettings &settings)
 {
-    const char *const reasons[] = {"code", "jump", "here", "context", "managed", "same as "};
+    const char *const reasons[] = {"code",    "jump",      "here",    "context",    "managed",   "same as ",
+                                   "secrets", "encrypted", "invalid", "unreadable", "oversized", "link"};
     HopPlanner planner(settings);
     QStringList parts;
     for (const Node &node : list.nodes) {
@@ -167,6 +168,64 @@ void addAnsibleInventories()
         "lb=lowest@lb fleet; w1-=gw>group@w1 fleet; w2-=gw>own@w2 fleet; w3-=gw>file@w3 fleet");
 }
 
+void addVariableFiles()
+{
+#define GORDIAN_VAULT "\n$ANSIBLE_VAULT;1.1;AES256\n6875\n"
+    add("a vault of a host", "== hosts <\n[a]\nw1\nw2\n== host_vars/w1.yml" GORDIAN_VAULT,
+        "w1=!unread variables: host_vars/w1.yml; w2=w2; (host_vars/w1.yml: encrypted)");
+    add("a vault of a group", "== hosts <\n[a]\nw1\n[b]\nw2\n== group_vars/b" GORDIAN_VAULT,
+        "w1=w1; w2=!unread variables: group_vars/b; (group_vars/b: encrypted)");
+    add("a vault of passwords beside the variables",
+        "== hosts <\n[a]\nw1\nw2\n== group_vars/all/vars.yml\nansible_user: \"{{ admin | default('ops') "
+        "}}\"\n"
+        "ansible_become_password: '{{ vault_sudo }}'\n== group_vars/all/vault.yml" GORDIAN_VAULT,
+        "w1=ops@w1; w2=ops@w2; (group_vars/all/vault.yml: secrets)");
+    add("a default does not replace a value in a vault",
+        "== hosts <\nw1 ansible_user=\"{{vault_user|default('ops')}}\"\n== "
+        "group_vars/all/vault.yml" GORDIAN_VAULT,
+        "w1=!template in ansible_user: {{vault_user|default('ops')}}; (group_vars/all/vault.yml: secrets)");
+    add("the secrets of a host may include its address",
+        "== hosts <\nw1 ansible_host=192.0.2.1\nw2\n== host_vars/w1/vault" GORDIAN_VAULT
+        "== host_vars/w2/vault" GORDIAN_VAULT,
+        "w1=192.0.2.1; w2=!unread variables: host_vars/w2/vault; (host_vars/w1/vault: secrets); "
+        "(host_vars/w2/vault: secrets)");
+    add("a vault in a subdirectory", "== hosts <\n[a]\nw1\n== group_vars/a/ssh/main.yml" GORDIAN_VAULT,
+        "w1=!unread variables: group_vars/a/ssh/main.yml; (group_vars/a/ssh/main.yml: encrypted)");
+    add("a vault of the jump host",
+        "== hosts <\nbastion\n[kube_control_plane]\ncp1\n[bastion]\nbastion\n== "
+        "host_vars/bastion" GORDIAN_VAULT,
+        "cp1*=!unread variables: host_vars/bastion; (host_vars/bastion: encrypted); (bastion: jump)");
+    add("a template refers to a host with a vault",
+        "== hosts <\ngw\nw1 ansible_host=\"{{hostvars.gw.ip|default('a')}}\"\n== host_vars/gw" GORDIAN_VAULT,
+        "gw=!unread variables: host_vars/gw; w1=!template in ansible_host: {{hostvars.gw.ip|default('a')}}; "
+        "(host_vars/gw: encrypted)");
+#undef GORDIAN_VAULT
+    add("invalid variables",
+        "== hosts <\n[a]\nw1\nw2\nw3\n== host_vars/w1.yml\nansible_user: [a\n== "
+        "host_vars/w2\nansible_user=ops\n"
+        "== host_vars/w3.yml\n---\n# none yet\n",
+        "w1=!unread variables: host_vars/w1.yml; w2=!unread variables: host_vars/w2; w3=w3; "
+        "(host_vars/w1.yml: invalid); (host_vars/w2: invalid)");
+    add("a second document, which Ansible refuses",
+        "== hosts <\n[a]\nw1\nw2\n== host_vars/w1.yml\n---\nrack: 4\n---\nansible_host: 192.0.2.1\n"
+        "== host_vars/w2.yml\n---\nansible_host: 192.0.2.2\n...\n# end\n",
+        "w1=!unread variables: host_vars/w1.yml; w2=192.0.2.2; (host_vars/w1.yml: invalid)");
+    add("only the files that Ansible reads",
+        "== hosts <\n[a]\nw1\nw2:2222\n== host_vars/w1/a.yml\nansible_user: new\n== host_vars/w1/a.yml.bak\n"
+        "ansible_user: old\n== host_vars/w1/b~\nansible_user: old\n== host_vars/w1/README.md\nSee the wiki.\n"
+        "== host_vars/w1.yml\nansible_port: 23\n== host_vars/w2.yml\nansible_user: own\n",
+        "w1=new@w1; w2=own@w2:2222");
+    add("null hides the value of a group",
+        "== ansible.cfg\nremote_user = lowest\n== hosts <\n[a]\nw1\n[a:vars]\nansible_user=ops\n== "
+        "host_vars/w1\nansible_user:\n",
+        "w1=lowest@w1");
+    add("the priority of a group",
+        "== hosts <\n[a]\nw1\n[b]\nw1\n[a:vars]\nansible_group_priority=10\n== group_vars/a\nansible_user: "
+        "high\n"
+        "== group_vars/b\nansible_user: low\n",
+        "w1=high@w1");
+}
+
 void addKubeconfigsAndTables()
 {
     add("the current context, in JSON",
@@ -222,6 +281,7 @@ private slots:
         QTest::addColumn<QString>("understood");
         addSshConfigs();
         addAnsibleInventories();
+        addVariableFiles();
         addKubeconfigsAndTables();
     }
 
@@ -313,6 +373,20 @@ private slots:
             QCOMPARE(node.endpoint.user, QString());
             QVERIFY2(node.blockedBy.contains(link), qPrintable(link));
         }
+    }
+
+    void aFileOfVariablesThatIsNotReadBlocksItsHosts()
+    {
+        const QTemporaryDir directory;
+        written(directory, "host_vars/big.yml", "ansible_user: ops\n" + QByteArray(2 * 1024 * 1024, '#'));
+        // Unlike a mode, this also stops root.
+        QVERIFY(QFile::link(directory.filePath(QStringLiteral("gone")),
+                            directory.filePath(QStringLiteral("group_vars"))));
+        const NodeList list = nodesFromFile(written(directory, "hosts", "[a]\nbig\nother\n")).value();
+        QCOMPARE(
+            described(list, SshSettings()),
+            QStringLiteral("big=!unread variables: host_vars/big.yml; other=!unread variables: group_vars; "
+                           "(group_vars: unreadable); (host_vars/big.yml: oversized)"));
     }
 
     void theUserCanTrustAConfiguration()

@@ -23,6 +23,7 @@ private slots:
     void everyFormatGivesTheSameLine();
     void otherTextIsLeftAlone_data();
     void otherTextIsLeftAlone();
+    void anotherGroupIsOnlyCounted();
     void aCutListProvesNoAbsence_data();
     void aCutListProvesNoAbsence();
     void aLongListLosesNoObject();
@@ -102,7 +103,6 @@ void TestApiObjects::otherTextIsLeftAlone_data()
     QTest::addColumn<QByteArray>("text");
     QTest::newRow("a manifest") << QByteArray(kYamlPod).replace("uid: \"1\"", "creationTimestamp: null");
     QTest::newRow("a name that is an option") << QByteArray(kYamlPod).replace("name: web", "name: --all");
-    QTest::newRow("another group") << QByteArray(kYamlPod).replace("v1", "example.com/v1");
     QTest::newRow("a JSON log") << QByteArray("{\"level\":\"warn\"}\n{\"level\":\"cut\n[preflight] a\n{\n");
     QTest::newRow("a pod's log in a dump")
         << QByteArray("==== START logs for a\n" + kYamlPod + "==== END logs for a\n");
@@ -115,6 +115,15 @@ void TestApiObjects::otherTextIsLeftAlone()
     const Extracted found = extracted(text);
     QCOMPARE(found.objects, "");
     QVERIFY(found.rest == text);
+}
+
+void TestApiObjects::anotherGroupIsOnlyCounted()
+{
+    const QByteArray text = QByteArray(kYamlPod).replace("v1", "example.com/v1");
+    const Extracted found = extracted(text);
+    const Store store(found.objects);
+    QVERIFY(store.isEmpty() && found.rest == text);
+    QCOMPARE(store.uncheckedKinds(), (QMap<QString, int>{{QStringLiteral("Pod.example.com"), 1}}));
 }
 
 void TestApiObjects::aCutListProvesNoAbsence_data()

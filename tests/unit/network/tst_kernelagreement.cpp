@@ -7,6 +7,7 @@
 #include "core/json.h"
 #include "netfilter/traversal.h"
 #include "network/infer/packetwalk.h"
+#include "support/skip.h"
 #include "support/sourcetree.h"
 
 #include <QProcess>
@@ -62,7 +63,7 @@ private slots:
     void initTestCase()
     {
         if (QProcess::execute(u"unshare"_s, {u"--net"_s, u"--map-root-user"_s, u"true"_s}) != 0) {
-            QSKIP("this account cannot create a network namespace");
+            SKIP_OR_FAIL("this account cannot create a network namespace");
         }
     }
 

@@ -99,6 +99,12 @@ private slots:
                                        << "";
         QTest::newRow("bridge-iptables") << "failed firewall w2" << firewall;
         QTest::newRow("bridge-reject") << "failed firewall w2" << firewall;
+        QTest::newRow("bridge-pings-dropped") << "passed"
+                                              << "";
+        QTest::newRow("bridge-pings-ignored") << "passed"
+                                              << "";
+        QTest::newRow("bridge-pings-dropped-rest-rejected") << "failed firewall w2" << firewall;
+        QTest::newRow("bridge-only-tcp") << "failed firewall w2" << firewall;
         QTest::newRow("routed-nftables") << "failed firewall w2" << firewall;
         QTest::newRow("routed-ipv6-chain-policy") << "failed firewall w2" << firewall;
         QTest::newRow("routed-no-route") << "failed no-route w2"

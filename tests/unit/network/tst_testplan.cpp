@@ -241,6 +241,8 @@ private slots:
         QTest::newRow("nothing listens") << QByteArray(connection + " refused") << "";
         QTest::newRow("right address") << QByteArray(query + " ok address=10.96.0.5") << "";
         QTest::newRow("wrong address") << QByteArray(query + " ok address=192.0.2.9") << "service-name";
+        QTest::newRow("overridden with a working address")
+            << QByteArray(query + " ok address=192.0.2.9 connects=192.0.2.9") << "";
         QTest::newRow("NXDOMAIN") << QByteArray(query + " rcode=3") << "service-name";
         QTest::newRow("DNS is down") << QByteArray(query + "; test dns-udp 10.244.1.5 10.96.0.10 53 sent")
                                      << "dns-service";
@@ -257,6 +259,20 @@ private slots:
             failed += test.outcome == NetworkTest::Outcome::Failed ? networkCode(test.kind) : QString();
         }
         QTEST(failed, "failed");
+    }
+
+    void blockedPingsDoNotHideAService()
+    {
+        const QByteArray answers =
+            "test tcp 10.244.1.5 10.96.0.5 80 sent; test icmp 10.244.1.5 10.244.2.5 0 sent; "
+            "test tcp 10.244.1.5 10.244.2.5 9 sent refused";
+        Case cluster =
+            withService(kWebService, QByteArray("pod 10.244.2.5 70 4 1450 workload; ") + kWebService);
+        put(cluster, 1, "connectivity.tests", answers);
+        put(cluster, 1, "connectivity.resend", answers);
+        const QVector<NetworkTest> tests = networkResults(cluster).tests;
+        QCOMPARE(std::ranges::find(tests, NetworkTest::Kind::Service, &NetworkTest::kind)->outcome,
+                 NetworkTest::Outcome::Failed);
     }
 
     void aServiceBehindAFailedPathIsNotChecked()

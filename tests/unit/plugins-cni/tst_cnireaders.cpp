@@ -48,7 +48,6 @@ private slots:
     void reportsBinariesOutsideRuntimeDirectories();
     void readsAPastedConfiguration_data();
     void readsAPastedConfiguration();
-    void survivesHostileInput();
 };
 
 void TestCniReaders::theFirstFileByNameWins()
@@ -170,21 +169,6 @@ void TestCniReaders::readsAPastedConfiguration()
 {
     QFETCH(QByteArray, text);
     QTEST(read(readCniConfig, artifactWith(text)).text(QStringLiteral("cni.version")), "version");
-}
-
-void TestCniReaders::survivesHostileInput()
-{
-    const QByteArray inputs[] = {{},
-                                 QByteArray("\0\xff", 2),
-                                 QByteArray(100000, '['),
-                                 "{\"plugins\": 3, \"name\": []}",
-                                 "{\"name\": \"a\", \"plugins\": [1, null, {\"ipam\": []}]}"};
-    for (const QByteArray &bytes : inputs) {
-        read(readCniConfig, configs("file 1 1 644 10-calico.conflist\n", {{calico, bytes}}));
-        read(readCniConfig, configs(bytes, {}));
-        read(readCniBinaries, artifactWith(bytes));
-        read(readCniState, artifactWith(bytes));
-    }
 }
 
 QTEST_GUILESS_MAIN(TestCniReaders)

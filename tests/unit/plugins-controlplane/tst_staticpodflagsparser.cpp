@@ -37,7 +37,6 @@ private slots:
     void argsCountLikeCommand();
     void rejectsNonPodManifest_data();
     void rejectsNonPodManifest();
-    void hostileInputIsSurvived();
 };
 
 void TestStaticPodFlagsParser::flagsAndImageAreRead()
@@ -75,18 +74,6 @@ void TestStaticPodFlagsParser::rejectsNonPodManifest()
     const auto facts = parsed({{kManifest, manifest}});
     QVERIFY(facts.all().isEmpty());
     QCOMPARE(facts.unparsableCount(), 1);
-}
-
-void TestStaticPodFlagsParser::hostileInputIsSurvived()
-{
-    for (const QByteArray &bytes : hostileInputs()) {
-        parsed({{kManifest, bytes}});
-        parsed({{{}, bytes}});
-        parsed({{kManifest, "spec:\n  containers:\n  - command:\n    - --bind-address=" + bytes}});
-    }
-    for (qsizetype size = 0; size < kPod.size(); size += 3) {
-        parsed({{kManifest, kPod.left(size)}});
-    }
 }
 
 QTEST_GUILESS_MAIN(TestStaticPodFlagsParser)

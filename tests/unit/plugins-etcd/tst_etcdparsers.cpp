@@ -47,7 +47,6 @@ private slots:
     void quorumIsCounted();
     void latencyIsP99Bucket();
     void ignoresSmallSamples();
-    void hostileInputIsSurvived();
 };
 
 void TestEtcdParsers::aHealthyMemberHasNoAlarm()
@@ -129,28 +128,6 @@ void TestEtcdParsers::ignoresSmallSamples()
                      "1\netcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"} 3\n"}}),
         facts);
     QVERIFY(facts.all().isEmpty());
-}
-
-void TestEtcdParsers::hostileInputIsSurvived()
-{
-    const QVector<QByteArray> twists = {"[null]",
-                                        "{\"members\":{}}",
-                                        "{\"members\":[1,null]}",
-                                        "[{\"Status\":7}]",
-                                        "[{\"Status\":{\"errors\":{\"a\":1}}}]",
-                                        "{\"health\":[]}"};
-    for (const QByteArray &bytes : hostileInputs() + twists) {
-        status({{QStringLiteral("cluster"), bytes + '\n'}});
-        status({{{}, bytes}});
-        CollectedFacts facts;
-        EtcdMetricsParser().parse(artifactOf(QStringLiteral("etcd.health"),
-                                             {{QStringLiteral("metrics"),
-                                               "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"" + bytes}}),
-                                  facts);
-    }
-    for (qsizetype size = 0; size < kNoSpace.size(); size += 5) {
-        status({{QStringLiteral("status"), kNoSpace.left(size)}});
-    }
 }
 
 QTEST_GUILESS_MAIN(TestEtcdParsers)

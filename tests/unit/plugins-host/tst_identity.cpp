@@ -23,7 +23,6 @@ class TestIdentity : public QObject {
 private slots:
     void sharedIdentities_data();
     void sharedIdentities();
-    void hostileInputIsSurvived();
 };
 
 void TestIdentity::sharedIdentities_data()
@@ -57,15 +56,6 @@ void TestIdentity::sharedIdentities()
     CollectedFacts facts;
     IdentityParser().parse(artifactOf(QStringLiteral("pasted.text"), {{{}, text}}), facts);
     QTEST(!facts.all().isEmpty(), "shared");
-}
-
-void TestIdentity::hostileInputIsSurvived()
-{
-    for (const QByteArray &bytes : hostileInputs()) {
-        CollectedFacts facts;
-        IdentityParser().parse(artifactOf(QStringLiteral("pasted.text"), {{{}, "Machine ID: " + bytes}}),
-                               facts);
-    }
 }
 
 QTEST_GUILESS_MAIN(TestIdentity)

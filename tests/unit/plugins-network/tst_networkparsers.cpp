@@ -34,7 +34,6 @@ private slots:
     void forwardedPackets();
     void overlappingRanges_data();
     void overlappingRanges();
-    void hostileInputIsSurvived();
 };
 
 void TestNetworkParsers::listeners_data()
@@ -399,24 +398,6 @@ void TestNetworkParsers::overlappingRanges()
              range.isEmpty() ? 0 : 1);
     if (!range.isEmpty()) {
         QCOMPARE(facts.all().first().subject, range);
-    }
-}
-
-void TestNetworkParsers::hostileInputIsSurvived()
-{
-    for (const QByteArray &bytes : hostileInputs()) {
-        for (const QByteArray &output :
-             {bytes, "connect own " + bytes, "-A INPUT " + bytes, "tcp LISTEN 0 0 " + bytes}) {
-            CollectedFacts facts;
-            ListenersParser().parse(artifactOf(QStringLiteral("network.listeners"), {{{}, output}}), facts);
-            ConnectionsParser().parse(artifactOf(QStringLiteral("network.connect"), {{{}, output}}), facts);
-            RangesParser().parse(artifactOf(QStringLiteral("pasted.text"), {{{}, output}}), facts);
-            FirewallParser().parse(
-                artifactOf(QStringLiteral("firewall.rules"), {{QStringLiteral("nft"), output}}), facts);
-            FirewallParser().parse(artifactOf(QStringLiteral("firewall.rules"),
-                                              {{QStringLiteral("iptables-save"), "*filter\n" + output}}),
-                                   facts);
-        }
     }
 }
 

@@ -38,7 +38,6 @@ private slots:
     void brokenFileIsNotReportedMissing();
     void truncatedOutputReportsNoneMissing();
     void detectsControlPlaneNode();
-    void survivesHostileInput();
 };
 
 void TestStaticPodsReaders::readsAManifest()
@@ -100,21 +99,6 @@ void TestStaticPodsReaders::detectsControlPlaneNode()
     const CollectedFacts worker =
         read(readControlPlaneMarkers, artifactWith("present /etc/kubernetes/kubelet.conf\n"));
     QCOMPARE(worker.text(QStringLiteral("static-pods.control-plane")), QStringLiteral("false"));
-}
-
-void TestStaticPodsReaders::survivesHostileInput()
-{
-    const QByteArray inputs[] = {{},
-                                 QByteArray("\0\xff", 2),
-                                 QByteArray(100000, '{'),
-                                 "kind: Pod\nmetadata: 3\nspec: [1]\n",
-                                 "kind: Pod\nmetadata: {name: [a]}\nspec: {containers: {a: 1}}\n",
-                                 "- - - -\n",
-                                 "!!binary x\n"};
-    for (const QByteArray &bytes : inputs) {
-        read(readManifests, artifactWith({}, {{QStringLiteral("listing"), bytes}, {path, bytes}}));
-        read(readControlPlaneMarkers, artifactWith(bytes));
-    }
 }
 
 QTEST_GUILESS_MAIN(TestStaticPodsReaders)

@@ -164,8 +164,7 @@ private slots:
         drawGraph(drawing, picture);
         QVERIFY(!picture.cards.isEmpty());
         for (const GraphCard &card : picture.cards) {
-            QVERIFY2(std::ranges::count(drawing.figures, card.name, &Figure::text) > 0,
-                     qPrintable(card.name));
+            QVERIFY2(std::ranges::contains(drawing.figures, card.name, &Figure::text), qPrintable(card.name));
         }
     }
 

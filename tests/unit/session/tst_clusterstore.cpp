@@ -52,6 +52,9 @@ private slots:
     void rejectsInvalidNamesAndNodes();
     void corruptFileIsReportedAndKept_data();
     void corruptFileIsReportedAndKept();
+    void aDamagedHealthIsNeverHealthy();
+    void aDamagedScheduleLosesNothingElse();
+    void aResultThatCannotBeSavedIsStillRead();
     void concurrentWritersLoseNothingAndHistoryIsBounded();
     void lateCheckDoesNotRestoreRemovedCluster();
     void partlyCheckedIsNeverHealthy();
@@ -120,8 +123,6 @@ void TestClusterStore::corruptFileIsReportedAndKept_data()
     QTest::newRow("not JSON") << QByteArray("}") << QByteArray();
     QTest::newRow("newer") << QByteArray("format\":3") << QByteArray("format\":4");
     QTest::newRow("local node") << QByteArray("\"ssh\"") << QByteArray("\"local\"");
-    QTest::newRow("mistyped health") << QByteArray("health\":0") << QByteArray("health\":null");
-    QTest::newRow("invalid health") << QByteArray("health\":0") << QByteArray("health\":9");
 }
 
 void TestClusterStore::corruptFileIsReportedAndKept()
@@ -132,10 +133,57 @@ void TestClusterStore::corruptFileIsReportedAndKept()
     const QByteArray damaged = stored().replace(from, to);
     QVERIFY(writeFile(path(), damaged, OverwritePolicy::Anything));
     QVERIFY(m_store->list().clusters.isEmpty());
-    QCOMPARE(m_store->list().unreadable.value(0).context.value(QStringLiteral("path")), path());
+    QCOMPARE(m_store->list().unreadable.value(0).error.context.value(QStringLiteral("path")), path());
     QVERIFY(!record(checkWith({})));
     QVERIFY(m_store->add(QStringLiteral("prod"), {nodeNamed(QStringLiteral("cp1"))}, {}));
     QCOMPARE(stored(), damaged);
+}
+
+void TestClusterStore::aDamagedHealthIsNeverHealthy()
+{
+    QVERIFY(record(checkWith({})));
+    const QByteArray intact = stored();
+    for (const char *health : {"health\":null", "health\":9"}) {
+        QVERIFY(
+            writeFile(path(), QByteArray(intact).replace("health\":0", health), OverwritePolicy::Anything));
+        const ClusterList all = m_store->list();
+        QCOMPARE(all.warnings.size(), 1);
+        QCOMPARE(all.clusters.value(0).history.size(), 1);
+        QCOMPARE(all.clusters.first().history.first().health, Health::Unknown);
+    }
+}
+
+void TestClusterStore::aDamagedScheduleLosesNothingElse()
+{
+    QVERIFY(record(checkWith({})));
+    QVERIFY(m_store->update(m_id, [](SavedCluster &cluster) { cluster.schedule.minutes = 360; }));
+    const QByteArray intact = stored().trimmed();
+    const auto with = [&](const char *from, const char *to) { return QByteArray(intact).replace(from, to); };
+    const QVector<std::pair<QByteArray, int>> rows{{intact.chopped(1), 360},
+                                                   {with("silences\":", "silences\x01"), 360},
+                                                   {with(":360", ":\"360\""), 60},
+                                                   {with("schedule", "schedulf"), 60}};
+    for (const auto &[damaged, minutes] : rows) {
+        QVERIFY(writeFile(path(), damaged, OverwritePolicy::Anything));
+        const ClusterList all = m_store->list();
+        QCOMPARE(all.warnings.size(), 1);
+        QCOMPARE(all.clusters.value(0).history.size(), 1);
+        QCOMPARE(all.clusters.first().schedule.minutes, minutes);
+    }
+}
+
+// The window reads the results through other stores, on workers.
+void TestClusterStore::aResultThatCannotBeSavedIsStillRead()
+{
+    const QString lock = m_store->directory() + QStringLiteral("/lock");
+    QVERIFY(QFile::remove(lock) && QDir().mkdir(lock));
+    const auto add = [](SavedCluster &cluster) { cluster.addCheck(checkWith({})); };
+    QVERIFY(!m_store->record(m_id, add));
+    QVERIFY(!m_store->update(m_id, add));
+    QCOMPARE(ClusterStore(m_store->directory()).list().clusters.first().history.size(), 1);
+    QVERIFY(QDir().rmdir(lock) && m_store->record(m_id, add));
+    const SavedCluster saved = m_store->read(m_id).value();
+    QVERIFY(saved.history.size() == 2 && !saved.isUnsaved);
 }
 
 void TestClusterStore::concurrentWritersLoseNothingAndHistoryIsBounded()

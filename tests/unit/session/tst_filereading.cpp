@@ -6,6 +6,7 @@
 #include "session/filereading.h"
 
 #include "casefile/casestore.h"
+#include "support/skip.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -33,7 +34,7 @@ void TestFileReading::rejectsHugeSparseFile()
 {
     QFile file(m_directory.filePath(QStringLiteral("sparse")));
     if (!file.open(QIODevice::WriteOnly) || !file.resize(qint64(1) << 40)) {
-        QSKIP("no such files on this disk");
+        SKIP_OR_FAIL("no such files on this disk");
     }
     const auto read = caseFromFiles({file.fileName()}, {});
     QVERIFY(!read);

@@ -52,6 +52,7 @@ class TestSchedule : public QObject {
 private slots:
     void aCheckIsDueAndThenMissed();
     void aFindingIsReportedOnce();
+    void aLastingGapHidesNoOutage();
     void aSilenceEndsAndHidesNoOutage();
     void promtoolAcceptsTheTextfile();
     void aPodCannotMentionAChannel();
@@ -92,6 +93,41 @@ void TestSchedule::aFindingIsReportedOnce()
         QCOMPARE(report(), 0);
         cluster.history.first() = failing;
         QCOMPARE(report(), isComplete ? 1 : 0);
+    }
+}
+
+void TestSchedule::aLastingGapHidesNoOutage()
+{
+    SavedCluster cluster = hourlyWith({});
+    const auto report = [&](const QStringList &reached, QVector<CheckFinding> findings) {
+        ClusterCheck &check = cluster.history.first();
+        check.isComplete = false;
+        check.hasData = !reached.isEmpty();
+        check.checkedNodes = reached;
+        check.uncheckedNodes = {u"cp1"_s, u"w1"_s, u"w2"_s};
+        check.uncheckedNodes.removeIf([&](const QString &node) { return reached.contains(node); });
+        check.findings = findings << CheckFinding{kNotCheckedFinding, {}, !check.hasData};
+        forgetResolvedFindings(cluster);
+        const QVector<CheckFinding> found = newFindings(cluster, Channel::Desktop, at(0));
+        markReported(cluster, Channel::Desktop, found, at(0));
+        return found.size();
+    };
+    const QStringList two{u"cp1"_s, u"w1"_s};
+    QCOMPARE(report(two, {}), 1);
+    for (const QString &id : {u"kubelet@w1"_s, u"quorum"_s}) {
+        for (const auto &between : {QVector<CheckFinding>{{id, {}, false}}, QVector<CheckFinding>()}) {
+            QCOMPARE(report(two, {{id, {}, true}}), 1);
+            QCOMPARE(report(two, {{id, {}, true}}), 0);
+            QCOMPARE(report(two, between), 0);
+        }
+    }
+    // Another node goes off, which says nothing about its finding.
+    QCOMPARE(report(two, {{u"kubelet@w1"_s, {}, true}}), 1);
+    QCOMPARE(report({u"cp1"_s}, {}), 1);
+    QCOMPARE(report(two, {{u"kubelet@w1"_s, {}, true}}), 0);
+    for (int times = 0; times < 2; ++times) {
+        QCOMPARE(report({}, {}), 1);
+        QCOMPARE(report(two, {}), 0);
     }
 }
 

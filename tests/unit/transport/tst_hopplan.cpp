@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "support/skip.h"
 #include "transport/config/hopplan.h"
 #include "transport/config/sshoptions.h"
 
@@ -43,13 +44,13 @@ private slots:
     void passwordIsPerHost();
 
 private:
-    tl::expected<QVector<HopPlan>, ConnectFailure> plan(const QByteArray &config, const QString &target);
+    std::expected<QVector<HopPlan>, ConnectFailure> plan(const QByteArray &config, const QString &target);
     QTemporaryDir m_directory;
     SshSettings m_settings;
 };
 
-tl::expected<QVector<HopPlan>, ConnectFailure> TestHopPlan::plan(const QByteArray &config,
-                                                                 const QString &target)
+std::expected<QVector<HopPlan>, ConnectFailure> TestHopPlan::plan(const QByteArray &config,
+                                                                  const QString &target)
 {
     QFile file(m_directory.filePath(QStringLiteral("config")));
     if (file.open(QIODevice::WriteOnly)) {
@@ -410,7 +411,7 @@ void TestHopPlan::resolvesSameTargetAsSsh()
             QStringLiteral("ssh"),
             {QStringLiteral("-G"), QStringLiteral("-F"), m_settings.sshConfigFile, QStringLiteral("cp1")});
         if (!ssh.waitForFinished()) {
-            QSKIP("ssh is not installed");
+            SKIP_OR_FAIL("ssh is not installed");
         }
         QCOMPARE(hops.has_value(), ssh.exitCode() == 0);
         QVERIFY(hops || hops.error().knownHostsLine == (before.isEmpty() ? 1 : 2));

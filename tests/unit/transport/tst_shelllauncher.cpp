@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "support/skip.h"
 #include "transport/shelllauncher.h"
 
 #include <QProcess>
@@ -60,7 +61,7 @@ void TestShellLauncher::launchesInEveryLoginShell()
 {
     QFETCH(QStringList, shell);
     if (QStandardPaths::findExecutable(shell.first()).isEmpty()) {
-        QSKIP("this shell is not installed here");
+        SKIP_OR_FAIL("this shell is not installed here");
     }
     ShellLauncher launcher(ShellPrivileges::SudoIfPasswordless);
     QProcess process;

@@ -66,13 +66,12 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
     return box;
 }
 
-QWidget *makeScriptDisclosure(const QString &script, QWidget *parent)
+QWidget *makeScriptDisclosure(const QString &script, const QString &title, const char *name, QWidget *parent)
 {
     auto *holder = new QWidget(parent);
-    auto *column = columnLayout(holder, kSpaceXs, {kSpaceSm, kSpaceXs, kSpaceSm, 0});
-    auto *button =
-        new QPushButton(FixRunCard::tr("Show the verification script and shell functions"), holder);
-    button->setObjectName(QStringLiteral("showScript"));
+    auto *column = columnLayout(holder, kSpaceXs);
+    auto *button = new QPushButton(title, holder);
+    button->setObjectName(QLatin1String(name));
     button->setAccessibleName(button->text());
     makeFlush(button);
     column->addWidget(button, 0, Qt::AlignLeft);
@@ -107,7 +106,9 @@ FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     QVBoxLayout *column = body();
     column->addLayout(top);
     if (!action.change.isEmpty()) {
-        m_change = makeChangeBox(action.change, action.isDiff, this);
+        m_change = action.isChore
+            ? makeScriptDisclosure(action.change, tr("Show the command"), "showCommand", this)
+            : makeChangeBox(action.change, action.isDiff, this);
         column->addWidget(m_change);
     }
     addNotes(*column, action);

@@ -33,7 +33,7 @@ private:
 
 /// A themed box for a command, or for a diff with added and removed lines colored.
 QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent);
-/// A button that gives way to the whole of `script`.
-QWidget *makeScriptDisclosure(const QString &script, QWidget *parent);
+/// A button with the object name `name`, which gives way to the whole of `script`.
+QWidget *makeScriptDisclosure(const QString &script, const QString &title, const char *name, QWidget *parent);
 
 } // namespace gordian::ui

@@ -304,7 +304,11 @@ void FixRunPanel::addVerification(const FixRunPreview &sheet)
     m_verification = new FixRunCard(0, action, m_sheet);
     m_rows->addWidget(m_verification);
     if (!sheet.script.isEmpty()) {
-        m_rows->addWidget(makeScriptDisclosure(sheet.script, m_sheet));
+        QWidget *script = makeScriptDisclosure(
+            sheet.script, FixRunCard::tr("Show the verification script and shell functions"), "showScript",
+            m_sheet);
+        script->setContentsMargins(kSpaceSm, kSpaceXs, kSpaceSm, 0);
+        m_rows->addWidget(script);
     }
     const QString point = QStringLiteral("• ");
     if (!sheet.clears.isEmpty()) {

@@ -21,10 +21,23 @@ FixRunPresenter::FixRunPresenter(FixRunner &fixRunner, Investigation &investigat
       m_investigation(investigation),
       m_language(language),
       m_log(fixRunner, language),
-      m_trial(investigation)
+      m_session(investigation, fixRunner, FixSession::Scope::Trials),
+      m_proposals(ProposalStore(), fixRunner, m_session)
 {
-    connect(&m_trial, &RevertTrial::diagnosisRequested, this, &FixRunPresenter::clusterChanged);
-    connect(&m_trial, &RevertTrial::ended, this, &FixRunPresenter::onTrialEnded);
+    connect(&m_session, &FixSession::diagnosisRequested, this, &FixRunPresenter::clusterChanged);
+    connect(&m_session, &FixSession::judged, this, &FixRunPresenter::onJudged);
+    connect(&m_session, &FixSession::rollbackFailed, this, [this](const Error &why) {
+        m_now.error = m_language.phrases().error(why);
+        enter(Phase::Ended);
+    });
+    // A stopped collection ends the trial without an outcome.
+    const auto followTrial = [this] {
+        if (m_now.isOnTrial && !m_session.isJudging()) {
+            enter(m_now.phase);
+        }
+    };
+    connect(&investigation, &Investigation::collectingChanged, this, followTrial);
+    connect(&investigation, &Investigation::diagnosisChanged, this, followTrial);
     follow();
 }
 
@@ -80,10 +93,10 @@ void FixRunPresenter::follow()
 void FixRunPresenter::enter(Phase phase)
 {
     if (phase != Phase::Ended && phase != Phase::None) {
-        m_trial.stop(); // the user has taken over
+        m_session.stop(); // the user has taken over
     }
     m_now.phase = phase;
-    m_now.isOnTrial = m_trial.isRunning();
+    m_now.isOnTrial = m_session.isJudging();
     m_now.isPastRollback =
         m_now.plan.isRecovery() && m_fixRunner.knownRun(m_now.plan.id).value_or(FixRun()).isPastRollback();
     emit changed();
@@ -139,12 +152,6 @@ void FixRunPresenter::previewRecovery(const RecoveryRule &rule, const Labels &op
     }
 }
 
-/// A step that started but did not finish is requested again on resume.
-void FixRunPresenter::nothingRuns()
-{
-    std::replace(m_now.states.begin(), m_now.states.end(), ActionState::Running, ActionState::Waiting);
-}
-
 void FixRunPresenter::diagnoseAgain()
 {
     if (canRecheck()) {
@@ -162,22 +169,49 @@ bool FixRunPresenter::canRecheck() const
 
 void FixRunPresenter::takeOver()
 {
-    const QString node = currentNodeId();
-    if (!choices().testFlag(TakeOver) || m_fixRunner.isBusy()) {
+    if (choices().testFlag(TakeOver) && !m_fixRunner.isBusy()) {
+        m_toAdopt.clear();
+        adoptFrom(m_investigation.currentCase().node(currentNodeId())->node);
+    }
+}
+
+void FixRunPresenter::recoverJournals()
+{
+    if (m_fixRunner.isBusy()) {
         return;
     }
+    m_toAdopt.clear();
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        if (!record.failure && !isDemo(record.node) && unfixableReason(record.node).isEmpty()) {
+            m_toAdopt.append(record.node);
+        }
+    }
+    if (!m_toAdopt.isEmpty()) {
+        m_cause = {};
+        m_now.plan = {};
+        adoptFrom(m_toAdopt.takeFirst());
+    }
+}
+
+void FixRunPresenter::adoptFrom(const Node &node)
+{
     Plan asked; // the refused plan is over; a lost connection must not offer to resume it
     asked.fix = m_now.plan.fix;
-    asked.node = m_now.plan.node;
+    asked.node = node;
     m_now.plan = asked;
     forget();
     m_now.isTakingOver = true;
     enter(Phase::Inspecting);
-    m_fixRunner.adopt(node);
+    m_fixRunner.adopt(node.id);
 }
 
 void FixRunPresenter::onAdopted(const QVector<FixRun> &fixRuns)
 {
+    const bool isStillLost = std::ranges::any_of(unfinished(), &UnfinishedRun::isPlanLost);
+    if (isStillLost && !m_toAdopt.isEmpty() && m_now.error.isEmpty()) {
+        adoptFrom(m_toAdopt.takeFirst());
+        return;
+    }
     const bool isWaiting =
         std::ranges::any_of(fixRuns, [](const FixRun &fixRun) { return fixRun.isUnfinished(); });
     enter(isWaiting && m_now.error.isEmpty() ? Phase::None : Phase::Ended);
@@ -203,7 +237,8 @@ void FixRunPresenter::forget()
     m_now.isStopping = false;
     m_now.isCompared = false;
     m_now.isTakingOver = false;
-    m_now.wasUnhelpful = false;
+    m_now.outcome.reset();
+    m_now.hasFailedTrial = false;
     m_log.setPlan(m_now.plan);
     m_now.error.clear();
 }
@@ -216,7 +251,7 @@ void FixRunPresenter::apply()
     const Plan shown = m_now.plan;
     forget();
     enter(Phase::Working);
-    if (const auto begun = m_fixRunner.apply(shown, hashOf(shown)); !begun) {
+    if (const auto begun = m_session.apply(shown, hashOf(shown)); !begun) {
         m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
@@ -235,10 +270,9 @@ void FixRunPresenter::resume(const QString &id, const QString &confirmation)
     }
 }
 
-void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation)
+void FixRunPresenter::show(const FixRun &fixRun, FixRunner::Way way)
 {
-    const QString &id = fixRun.plan.id;
-    if (m_now.plan.id != id) {
+    if (m_now.plan.id != fixRun.plan.id) {
         m_cause = {};
     }
     m_now.plan = fixRun.plan;
@@ -248,9 +282,17 @@ void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way, const QStrin
     for (qsizetype i = 0; i < std::min(m_now.states.size(), so.steps.size()); ++i) {
         m_now.states[i] = so.steps.at(i).state;
     }
-    nothingRuns();
+    m_now.nothingRuns();
     enter(Phase::Working);
-    if (const auto begun = m_fixRunner.resume(id, way, confirmation); !begun) {
+}
+
+void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation)
+{
+    show(fixRun, way);
+    if (way == FixRunner::Way::Proceed) {
+        m_session.follow(fixRun.plan);
+    }
+    if (const auto begun = m_fixRunner.resume(fixRun.plan.id, way, confirmation); !begun) {
         m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
@@ -319,13 +361,11 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
 {
     m_now.end = end;
     m_now.state = end.state;
-    nothingRuns();
-    if (end.state == FixRunState::Applied && !m_now.plan.fix.reverts.isEmpty()) {
-        m_trial.start(m_now.plan);
-        enter(Phase::Ended);
+    m_now.nothingRuns();
+    enter(Phase::Ended);
+    if (m_session.isJudging()) {
         return;
     }
-    enter(Phase::Ended);
     if (end.state == FixRunState::Applied && !isCopy()) {
         emit applied(currentNodeId(), goalOf(m_now.plan, m_investigation.diagnosis()));
     }
@@ -340,22 +380,25 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
     }
 }
 
-void FixRunPresenter::onTrialEnded(bool hasHelped)
+void FixRunPresenter::onJudged(const FixEffect &effect, bool isKept)
 {
     const std::optional<FixRun> known = m_fixRunner.knownRun(m_now.plan.id);
-    if (hasHelped || !known) {
+    if (isKept || !known) {
+        m_now.outcome = isKept ? std::optional(effect.outcome) : std::nullopt;
         enter(m_now.phase);
         return;
     }
     m_cause = {};
-    run(*known, FixRunner::Way::Undo);
-    m_now.wasUnhelpful = true;
+    show(*known, FixRunner::Way::Undo);
+    m_now.outcome = effect.outcome;
+    m_now.hasFailedTrial = true;
+    emit changed();
 }
 
 void FixRunPresenter::onConnectionLost(const ConnectFailure &failure)
 {
     m_now.failure = failure;
-    nothingRuns();
+    m_now.nothingRuns();
     enter(Phase::Lost);
 }
 
@@ -364,13 +407,14 @@ ActionState FixRunPresenter::verificationState() const
     if (m_now.end.trouble && m_now.end.trouble->trouble == FixErrorCode::VerificationFailed) {
         return ActionState::Failed;
     }
-    if (m_now.state == FixRunState::Verifying && m_now.phase == Phase::Working) {
+    if (m_now.isOnTrial || (m_now.state == FixRunState::Verifying && m_now.phase == Phase::Working)) {
         return ActionState::Running;
     }
     if (m_now.state == FixRunState::RolledBack && !m_now.end.trouble) {
         return ActionState::RolledBack;
     }
-    return m_now.state == FixRunState::Applied ? ActionState::Done : ActionState::Waiting;
+    return m_now.state == FixRunState::Applied && !m_now.lacksOutcome() ? ActionState::Done
+                                                                        : ActionState::Waiting;
 }
 
 FixRunPresenter::Progress FixRunPresenter::progress() const
@@ -459,12 +503,18 @@ QVector<FixRunPresenter::UnfinishedRun> FixRunPresenter::unfinished() const
             continue;
         }
         const QString node = plan.node.name.isEmpty() ? plan.node.endpoint.host : plan.node.name;
-        found.append({plan.id,
-                      tr("Unfinished fix on %1 (%2): %3")
-                          .arg(safeText(node), m_language.phrases().fixRunState(fixRun.state),
-                               safeText(plan.fix.title.in(m_language.code()))),
+        const QString title = safeText(plan.fix.title.in(m_language.code()));
+        const QString text = fixRun.isPlanLost
+            ? tr("Unfinished fix %1: its journal is damaged. Diagnose its node to recover it from there.")
+                  .arg(safeText(plan.id))
+            : tr("Unfinished fix on %1 (%2): %3")
+                  .arg(safeText(node),
+                       fixRun.isDamaged() ? tr("journal damaged")
+                                          : m_language.phrases().fixRunState(fixRun.state),
+                       title);
+        found.append({plan.id, text,
                       fixRun.state == FixRunState::RollingBack || fixRun.state == FixRunState::Stuck,
-                      fixRun.isPastRollback()});
+                      fixRun.isPastRollback(), fixRun.isPlanLost});
     }
     return found;
 }

@@ -3,14 +3,15 @@
 #pragma once
 
 // State of the current fix for the Fix page: status, text and available actions. A node is only changed by
-// apply() of a previewed plan, resume(), confirmRollback() and the rollback of a revert that has not helped.
+// apply() of a previewed plan, resume(), confirmRollback() and the rollback of a change that fails its trial.
 // Owned by the Fix page; GUI thread; its arguments outlive it.
 
 #include "fixes/run/fixrunlog.h"
 #include "fixes/run/fixrunpreview.h"
 #include "fixes/run/fixruntexts.h"
+#include "session/fixing/fixsession.h"
 #include "session/fixing/nodewatch.h"
-#include "session/fixing/reverttrial.h"
+#include "session/fixing/proposals.h"
 
 #include <QObject>
 
@@ -60,6 +61,7 @@ public:
         QString text;
         bool isRollbackOnly = false; ///< rollback only
         bool isPastRollback = false;
+        bool isPlanLost = false; ///< it must be taken over from its node first
     };
     /// Unfinished fixes, except the one shown.
     QVector<UnfinishedRun> unfinished() const;
@@ -81,6 +83,8 @@ public slots:
     void diagnoseAgain();
     /// Adopts fixes that another workstation started on the node and lists them as unfinished.
     void takeOver();
+    /// Like takeOver(), from each node of the case: a journal without its plan does not name its node.
+    void recoverJournals();
     void apply();
     void stop();
     /// Shows what a rollback would do. Changes nothing.
@@ -108,14 +112,15 @@ private:
     void follow();
     void enter(Phase phase);
     void onPlanReady(const Plan &plan);
+    void adoptFrom(const Node &node);
     void onAdopted(const QVector<FixRun> &fixRuns);
     void onFixRunFinished(const FixRunResult &end);
-    void onTrialEnded(bool hasHelped);
+    void onJudged(const FixEffect &effect, bool isKept);
     void onConnectionLost(const ConnectFailure &failure);
+    void show(const FixRun &fixRun, FixRunner::Way way);
     void run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation = {});
     bool canRecheck() const;
     bool isCopy() const; ///< of a backup: there is nothing to watch or roll back
-    void nothingRuns();
     void forget();
     QString currentNodeId() const;
 
@@ -126,9 +131,11 @@ private:
     CauseVerdict m_cause; ///< from the last preview; empty for a resumed fix
     Fix m_fix; ///< and its fix, before `m_answers` were put into it
     Labels m_answers;
+    QVector<Node> m_toAdopt; ///< the nodes that recoverJournals() has yet to ask
     FixRunViewState m_suspended; ///< shown again if the rollback preview is canceled
     FixRunLog m_log;
-    RevertTrial m_trial;
+    FixSession m_session;
+    ProposalRecorder m_proposals;
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(FixRunPresenter::Choices)

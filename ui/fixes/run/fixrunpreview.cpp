@@ -59,6 +59,8 @@ FixRunAction actionOf(const PlannedAction &planned, const QString &language)
     result.isDiff = planned.action.kind == Action::Kind::Edit || !planned.diff.isEmpty();
     result.change = result.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
     result.undo = result.isDiff ? QString() : safeText(splitFunctions(rollbackTextOf(planned)).commands);
+    result.isChore = planned.action.isFollowUp && planned.action.kind == Action::Kind::Command
+        && planned.action.undo.isEmpty() && !result.isDiff && result.change.contains(u'\n');
     for (const BackedUpPath &kept : planned.kept) {
         result.kept.append(safeText(kept.path));
     }

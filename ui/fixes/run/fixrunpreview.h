@@ -19,6 +19,7 @@ struct FixRunAction {
     QString risk;
     bool isIrreversible = false;
     bool isDone = false;
+    bool isChore = false; ///< a long command that changes nothing by itself, and would hide those that do
     friend bool operator==(const FixRunAction &, const FixRunAction &) = default;
 };
 

@@ -5,6 +5,7 @@
 
 #include "demo/demonode.h"
 #include "fixes/run/fixrunadvice.h"
+#include "report/summary/fixruntranscript.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 
@@ -60,6 +61,25 @@ QString FixRunTexts::workingText() const
     }
 }
 
+/// Empty unless the fix is on trial, or its trial is why it has ended.
+QString FixRunTexts::trialHeadline() const
+{
+    if (m_now.hasFailedTrial && m_now.end.state == FixRunState::RolledBack && !isIrreversible()) {
+        return (m_now.outcome == FixOutcome::Worse
+                    ? tr("Something new failed after the change, so it was rolled back.")
+                    : tr("The change did not help and was rolled back."))
+            + (m_now.plan.fix.reverts.isEmpty() ? QString()
+                                                : u' ' + tr("The diagnosis now turns to other changes."));
+    }
+    if (m_now.end.state != FixRunState::Applied || trialOf(m_now.plan.fix) == Trial::None) {
+        return {};
+    }
+    return tr("Applied on %1.").arg(nodeName()) + u' '
+        + (m_now.outcome         ? effectText(*m_now.outcome, true, m_language.phrases())
+               : m_now.isOnTrial ? tr("Checking the result…")
+                                 : tr("The result was not checked. Diagnose again, or roll back."));
+}
+
 QString FixRunTexts::endText() const
 {
     if (!m_now.error.isEmpty()) {
@@ -72,12 +92,8 @@ QString FixRunTexts::endText() const
     if (m_now.isPastRollback && m_now.end.state != FixRunState::Applied) {
         return tr("The recovery is incomplete and cannot be rolled back. Resume it.");
     }
-    if (m_now.isOnTrial) {
-        return tr("Reverted on %1. Gordian now checks whether that helps, and rolls it back if not.")
-            .arg(nodeName());
-    }
-    if (m_now.wasUnhelpful && m_now.end.state == FixRunState::RolledBack) {
-        return tr("The revert did not help and was rolled back. The diagnosis now turns to other changes.");
+    if (const QString trial = trialHeadline(); !trial.isEmpty()) {
+        return trial;
     }
     switch (m_now.end.state) {
     case FixRunState::Applied:
@@ -156,8 +172,12 @@ QString FixRunTexts::checkText() const
     if (m_now.plan.isRecovery()) {
         return tr("If a step or the verification fails, the recovery pauses. Resume repeats that step.");
     }
-    return m_now.phase == Phase::RollbackPreview || m_now.state == FixRunState::RolledBack
-        ? tr("Gordian diagnoses the node again after the rollback.")
+    if (m_now.phase == Phase::RollbackPreview || m_now.state == FixRunState::RolledBack) {
+        return tr("Gordian diagnoses the node again after the rollback.");
+    }
+    const Trial trial = trialOf(m_now.plan.fix);
+    return trial != Trial::None
+        ? trialText(trial, m_language.phrases())
         : tr("Gordian verifies the fix on the node and rolls it back if verification fails. It then collects "
              "data again and compares the results.");
 }
@@ -228,6 +248,9 @@ QString FixRunTexts::detail() const
             ? next // already in the headline
             : safeText(why.title + QLatin1Char('\n') + next);
     }
+    if (m_now.phase == Phase::Working && m_now.hasFailedTrial && m_now.outcome) {
+        return effectText(*m_now.outcome, false, phrases);
+    }
     return m_now.phase == Phase::Ended ? endDetail() : QString();
 }
 
@@ -265,7 +288,10 @@ QString FixRunTexts::endDetail() const
         lines.append(tr("Compare the modified files with the backup, correct them manually and click "
                         "Dismiss. Alternatively, move these files elsewhere and roll back again."));
     }
-    if (m_now.end.state == FixRunState::Applied && !m_now.plan.clears.isEmpty()) {
+    if (m_now.isOnTrial) {
+        lines.append(trialText(trialOf(m_now.plan.fix), m_language.phrases()));
+    } else if (m_now.end.state == FixRunState::Applied && !m_now.plan.clears.isEmpty()
+               && !m_now.lacksOutcome()) {
         lines.append(m_now.isCompared
                          ? comparisonText(m_now.plan, m_investigation.diagnosis())
                          : tr("Collecting data from the node again to check what was resolved."));
@@ -291,7 +317,8 @@ Health FixRunTexts::tone() const
         return Health::Failed;
     }
     // After a rollback it is broken again.
-    return m_now.end.state == FixRunState::Applied && !m_now.isOnTrial ? Health::Healthy : Health::Degraded;
+    const bool isResolved = trialOf(m_now.plan.fix) == Trial::None || m_now.outcome == FixOutcome::Resolved;
+    return m_now.end.state == FixRunState::Applied && isResolved ? Health::Healthy : Health::Degraded;
 }
 
 QString FixRunTexts::stateText(int action) const

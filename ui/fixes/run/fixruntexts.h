@@ -40,6 +40,7 @@ private:
 
     QString workingText() const;
     QString endText() const;
+    QString trialHeadline() const;
     QString runErrorText(const FixRunError &trouble) const;
     bool isIrreversible() const;
     QString nodeName() const;

@@ -6,6 +6,7 @@
 
 #include "core/connection.h"
 #include "fix/rollbackplan.h"
+#include "remedy/effect.h"
 
 #include <algorithm>
 
@@ -27,6 +28,10 @@ struct FixRunViewState {
     };
 
     bool isBusy() const { return phase == Phase::Inspecting || phase == Phase::Working; }
+    /// Its own verification may have proven nothing.
+    bool lacksOutcome() const { return trialOf(plan.fix) != Trial::None && !outcome; }
+    /// A step that started but did not finish is requested again on resume.
+    void nothingRuns() { std::ranges::replace(states, ActionState::Running, ActionState::Waiting); }
     Progress stepsDone() const
     {
         const auto skipped = std::count(states.cbegin(), states.cend(), ActionState::Skipped);
@@ -48,8 +53,9 @@ struct FixRunViewState {
     bool isPastRollback = false;
     bool isCompared = false;
     bool isTakingOver = false;
-    bool isOnTrial = false; ///< an applied revert has not helped yet
-    bool wasUnhelpful = false; ///< and is rolled back for that reason
+    bool isOnTrial = false; ///< applied, and the diagnosis has yet to show whether it stays
+    std::optional<FixOutcome> outcome; ///< of the trial, if that came to an end
+    bool hasFailedTrial = false; ///< and it is rolled back for that reason
 };
 
 } // namespace gordian::ui

@@ -17,7 +17,7 @@ proof:
     - apiserver.unmounted-file matches "(?i)enc"
     - apiserver.flag-encryption-provider-config exists
     - not apiserver.livez in [200, 401, 403]
-excludedBy: apiserver.livez is 200 or apiserver.named-file[*enc*] is absent
+excludedBy: apiserver.livez is 200 or apiserver.named-file[*enc*] in [absent, unmounted]
 supports:
   - moderate: seen apiserver.log.encryption-file-missing
   - moderate: seen apiserver.log.encryption-file-missing within 1 minutes

@@ -18,9 +18,9 @@ proof:
   all:
     - seen apiserver.log.named-file-missing within 10 minutes
     - apiserver.unmounted-file exists
-    - not apiserver.named-file is absent
+    - not apiserver.named-file in [absent, unmounted]
     - not apiserver.livez in [200, 401, 403]
-excludedBy: apiserver.livez is 200 or apiserver.named-file is absent
+excludedBy: apiserver.livez is 200 or apiserver.named-file in [absent, unmounted]
 supports:
   - strong: seen apiserver.log.named-file-missing and seen apiserver.log.named-file-listed
 prior: 0.15

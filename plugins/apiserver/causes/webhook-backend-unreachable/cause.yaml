@@ -50,8 +50,9 @@ explains: [workloads]
 decidedBy: [apiserver.log, apiserver.health]
 steps:
   - text: Identify the webhook and back up its configuration.
-    command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml
-  - text: Fix the webhook's Service, or set failurePolicy to Ignore until it recovers.
+    command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml | tee /root/webhooks.yaml
+  - text: Get the pods behind the webhook's Service running. If its add-on was removed, delete the webhook's configuration.
+  - text: As a workaround, set failurePolicy of that webhook to Ignore, and back to Fail once it has recovered.
     command: kubectl edit validatingwebhookconfigurations,mutatingwebhookconfigurations
     risk: 'Requests bypass the webhook''s checks until it is restored'
 sources: [https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/]

@@ -48,8 +48,8 @@ steps:
   - text: Back up all webhook configurations.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml > /root/webhooks.yaml
   - text: >-
-      Set failurePolicy to Ignore for the webhook named in the error, or delete the webhook configuration; the webhook's controller usually recreates
-      it on startup.
+      Set failurePolicy to Ignore for the webhook named in the error, get its pods running, and set it back to Fail. If its add-on was removed,
+      delete the webhook's configuration instead.
     command: kubectl edit validatingwebhookconfigurations,mutatingwebhookconfigurations
     risk: 'Requests bypass the webhook''s checks until it is restored'
   - text: 'Exclude kube-system and the webhook''s own namespace in the webhook''s namespaceSelector.'

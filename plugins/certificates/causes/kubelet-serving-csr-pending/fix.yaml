@@ -5,16 +5,18 @@ fixes:
     effect: Nothing is interrupted. Each renewal needs another approval, unless the cluster runs a CSR approver.
     risk: low
     actions:
-      - text: Approve the newest pending CSR of {kubelet.client-name}, if it has only the node's own name and addresses.
+      - text: Approve the newest pending CSR of {kubelet.client-name}, which has only the node's own name and addresses.
         onControlPlane: true
         risk: An issued certificate cannot be revoked.
         irreversible: true
-        check: |
+        targets: |
           {use:own-serving-request}
           own_request
-        run: |
+        check: |
           {use:own-serving-request}
-          request=$(own_request) && {use:kubectl} certificate approve "$request"
+          request=$(own_request) || exit
+          [ "$request" = "$TARGETS" ] || { echo "the kubelet has made a newer request, $request: plan again"; exit 1; }
+        run: '{use:kubectl} certificate approve "$TARGETS"'
     verify:
       says: the API server reaches the kubelet
       command: '{use:kubectl} get --raw /api/v1/nodes/{kubelet.client-name}/proxy/healthz'

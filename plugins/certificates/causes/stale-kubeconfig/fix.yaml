@@ -6,7 +6,7 @@ fixes:
     effect: Running workloads and services are not interrupted.
     risk: low
     actions:
-      - {use: write-kubeconfig-copies, with: {call: refresh_copies}}
+      - {use: write-kubeconfig-copies, with: {call: 'refresh_copies {list.certificates.operator}'}}
     verify:
       command: |
         for account in {list.certificates.operator}; do

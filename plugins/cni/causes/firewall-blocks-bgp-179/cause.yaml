@@ -22,8 +22,8 @@ prior: 0.3
 decidedBy: [firewall.rules]
 steps:
   - text: 'Open 179/tcp between the nodes, using the tool that manages the firewall rules.'
-    command: 'firewall-cmd --permanent --add-port=179/tcp && firewall-cmd --reload'
-    risk: 'Opens the port to all sources; restrict it to the nodes'
+    command: ufw allow proto tcp from {your.node_address} to any port 179
+    risk: Repeat it for each source. Without one, the ports are open to everyone
 sources:
   - https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements
 

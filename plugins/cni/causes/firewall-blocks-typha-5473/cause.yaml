@@ -47,8 +47,8 @@ steps:
   - text: Test port 5473 from this node.
     command: kubectl get pods -A -l k8s-app=calico-typha -o wide; nc -zv -w 3 {your.typha_node} 5473
   - text: Open 5473/tcp between the nodes, using the tool that manages the firewall rules.
-    command: firewall-cmd --permanent --add-port=5473/tcp && firewall-cmd --reload
-    risk: Opens the port to all sources; restrict it to the nodes
+    command: ufw allow proto tcp from {your.node_address} to any port 5473
+    risk: Repeat it for each source. Without one, the ports are open to everyone
 sources:
   - https://docs.tigera.io/calico/latest/getting-started/kubernetes/requirements#network-requirements
   - https://docs.tigera.io/calico/latest/reference/typha/overview

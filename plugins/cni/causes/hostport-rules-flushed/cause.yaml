@@ -26,7 +26,8 @@ checks:
           all:
             - cni.host-port exists and cni.plugin-types is portmap
             - firewall.service-rules exists and firewall.host-port-hook does not exist
-            - not firewall.nft-lines at least 3000
+            # In cases of version 1.0.0, the list is cut at this length.
+            - not firewall.nft-lines is 3000
         failed: 'A pod on {node} uses hostPort {cni.host-port}, but the CNI-HOSTPORT-DNAT rules are missing'
     otherwise: {unknown: 'No hostPort detected'}
 

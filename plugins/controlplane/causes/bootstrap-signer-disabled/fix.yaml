@@ -3,7 +3,9 @@ fixes:
     causes: [bootstrap-signer-disabled]
     if: controller-manager.flag-controllers matches "^\*(?:,-bootstrap-?signer(?:-controller)?|,-?token-?cleaner(?:-controller)?)*$"
     title: Re-enable the bootstrap token controllers (kubeadm default)
-    effect: The kubelet restarts the controller manager; the API stays available.
+    effect: >-
+      The kubelet restarts the controller manager; the API stays available. It signs cluster-info for every valid bootstrap token, and
+      deletes the expired ones.
     risk: moderate
     interrupts: [controller-manager]
     actions:

@@ -4,7 +4,9 @@ fixes:
     if:
       all: [controller-manager.flag-cluster-cidr exists, not controller-manager.flag-allocate-node-cidrs is "true"]
     title: Enable pod CIDR allocation in the controller manager
-    effect: The kubelet restarts the controller manager; the API stays available.
+    effect: >-
+      The kubelet restarts the controller manager; the API stays available. Every Node without a pod CIDR gets one, which a rollback
+      cannot remove.
     risk: moderate
     interrupts: [controller-manager]
     actions:

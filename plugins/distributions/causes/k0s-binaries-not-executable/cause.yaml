@@ -1,5 +1,4 @@
 cause: k0s-binaries-not-executable
-aliases: [k0s-programs-not-executable]
 component: host
 title: Host blocks execution of the bundled k0s binaries
 sentence: Execution of {seen.program} is denied on {node}

@@ -32,10 +32,8 @@ steps:
   - text: On a worker, check the konnectivity-agent log for the target address and error.
     command: tail -n 5 /var/log/pods/kube-system_konnectivity-agent-*/konnectivity-agent/*.log
   - text: Open port 8132 to the workers on every controller and on the load balancer.
-    command: >-
-      if firewall-cmd --state; then firewall-cmd --permanent --add-port=8132/tcp && firewall-cmd --reload; else ufw
-      allow 8132/tcp; fi
-    risk: 'To roll back: firewall-cmd --remove-port, or ufw delete allow'
+    command: ufw allow proto tcp from {your.node_address} to any port 8132
+    risk: Repeat it for each source. Without one, the ports are open to everyone
   - text: >-
       With multiple controllers, set a load balancer in spec.api.externalAddress or enable spec.network.nodeLocalLoadBalancing. Then restart the
       konnectivity agents.

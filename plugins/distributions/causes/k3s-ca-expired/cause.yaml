@@ -1,5 +1,4 @@
 cause: k3s-ca-expired
-aliases: [k3s-authority-expired]
 component: certificates
 title: k3s or RKE2 CA certificate has expired
 sentence: 'A cluster CA on {node} has expired: no certificate it signed is trusted'

@@ -1,5 +1,4 @@
 cause: k3s-load-balancer-terminates-tls
-aliases: [k3s-balancer-ends-tls]
 component: kubelet
 title: Load balancer or proxy terminates TLS in front of the k3s or RKE2 server
 sentence: '{node} connects to the server address but gets a certificate that does not belong to the cluster'

@@ -1,5 +1,4 @@
 cause: rke2-binaries-not-executable
-aliases: [rke2-programs-not-executable]
 component: host
 title: Execution of RKE2 or k3s binaries is denied
 sentence: Execution of {seen.program} is denied on {node}

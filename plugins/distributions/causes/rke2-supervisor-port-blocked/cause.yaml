@@ -23,8 +23,8 @@ explains: [firewall, kubelet]
 decidedBy: [firewall.rules, network.connect]
 steps:
   - text: Allow 9345/tcp from the other nodes in your firewall manager. The nodes reconnect automatically.
-    command: firewall-cmd --permanent --add-port=9345/tcp && firewall-cmd --reload || ufw allow 9345/tcp || iptables -I INPUT -p tcp --dport 9345 -j ACCEPT
-    risk: Anyone with the token can then join from anywhere. An iptables rule is lost on reboot.
+    command: ufw allow proto tcp from {your.node_address} to any port 9345
+    risk: Repeat it for each source. Without one, the ports are open to everyone
 sources: ['https://docs.rke2.io/install/requirements#inbound-network-rules']
 
 checks:

@@ -10,7 +10,10 @@ fixes:
     snapshotsEtcd: true
     actions:
       - run: !file restore-etcd-data-owner.sh
-        text: Record the current file owners, then change the owner to root and the directory mode to 700.
+        targets: |
+          find -H {path.etcd-data} -maxdepth 0 ! -perm 700
+          find -H {path.etcd-data} ! -user 0 -o ! -group 0 -o ! -type l \( -perm /022 -o ! -perm -600 \) -o -type d ! -perm -700
+        text: Record the owners and modes, then make root the owner and the only writer of these paths.
         check: '[ -d {path.etcd-data} ] && ! grep -q -E ''runAsUser|runAsGroup'' {path.manifests}/etcd.yaml'
         undo: cd {path.etcd-data} && tac "$KEEP/owners" | while read -r owner mode path; do [ ! -e "$path" ] && [ ! -h "$path" ] || { chown -h "$owner" "$path" && { [ -h "$path" ] || chmod "$mode" "$path"; }; } || exit; done
         seconds: 120

@@ -23,6 +23,9 @@ contradicts:
 prior: 0.3
 decidedBy: [etcd.log]
 steps:
+  - text: >-
+      Diagnose this node together with the other control plane and etcd nodes.
+      If they are healthy, replace only this member, which loses no data.
   - text: 'Stop etcd: move etcd.yaml out of the manifests directory and wait for the process to exit.'
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done
     risk: kube-apiserver goes down if still running; to roll back, move the manifest back
@@ -35,7 +38,8 @@ steps:
     command: mv {path.etcd-data}/member /root/etcd.member && kubeadm join phase control-plane-join etcd --control-plane
     risk: Requires a healthy quorum; use the backup to roll back
   - text: >-
-      If this is the only member, restore the latest snapshot to an empty directory using the tools in the etcd image.
+      Only if no other node has ever joined etcd, which --initial-cluster does not show, restore the latest snapshot to an empty directory using
+      the tools in the etcd image.
     command: 'for tool in etcdutl etcdctl; do ctr -n k8s.io run --rm --net-host --mount type=bind,src=/root,dst=/root,options=rbind:rw --mount type=bind,src={path.etcd-data},dst={path.etcd-data},options=rbind:rw $(sed -n ''s/^ *image: //p'' /root/etcd.yaml) restore $tool snapshot restore /root/{your.snapshot}.db --data-dir {path.etcd-data}/new $(grep -oE -- ''--(name|initial-cluster|initial-advertise-peer-urls)=[^ ]*'' /root/etcd.yaml) && break; done && mv {path.etcd-data}/member /root/etcd.member && mv {path.etcd-data}/new/member {path.etcd-data}/ && rmdir {path.etcd-data}/new'
     risk: All changes since the snapshot are lost. If an image of etcd 3.6 has no etcdutl, run the one from the etcd release on the node
   - text: Move etcd.yaml back to the manifests directory.
@@ -45,11 +49,13 @@ steps:
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw '/readyz?verbose' | grep etcd
   - text: Instead of these steps, you can use the guided recovery etcd-member or etcd-restore.
 recovery:
-  - {if: etcd.quorum is true on another node, use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
+  - if: etcd.quorum is true on another node or etcd.leader-metric is 1 on another node
+    use: etcd-member
+    ask: {id: member, value: '{etcd.flag-name}'}
   # Another member may have intact data, which is newer than any snapshot.
   - {if: etcd.data is present on another node, use: etcd-quorum}
-  - {if: 'etcd.flag-initial-cluster contains ","', use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
-  - if: etcd.data is present
+  # In any other case, the first step asks for the other nodes.
+  - if: etcd.membership is alone
     use: etcd-restore
     ask:
       id: snapshot

@@ -18,9 +18,9 @@ steps:
   - text: Find what is using the disk space.
     command: df -h {path.etcd-data}; df -i {path.etcd-data}; du -xh --max-depth=2 /var | sort -h | tail -20
   - text: >-
-      Delete old journals, unused images, and rotated logs. Never delete anything under {path.etcd-data}, including wal
-      and snap files.
-    command: journalctl --vacuum-size=200M; crictl rmi --prune; find /var/log -name '*.gz' -mtime +7 -delete
+      Delete old journals and unused images. Move audit logs to another disk instead of deleting them. Never delete
+      anything under {path.etcd-data}, including wal and snap files.
+    command: journalctl --vacuum-size=200M; crictl rmi --prune
     risk: Images are pulled again when needed; deleted journals cannot be recovered
   - text: For the next steps, define a shell function that runs etcdctl in the etcd container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }

@@ -23,11 +23,17 @@ fixes:
         seconds: 120
         text: Compact etcd, keeping only the latest revision.
         risk: Old revisions can be restored only from the snapshot; Kubernetes does not need them.
-      - run: |
+      - targets: |
+          {use:etcdctl}
+          {use:etcd-voters}
+          find_voters
+          echo "$voters"
+        run: |
           {use:etcdctl}
           {use:etcd-voters}
           find_voters
           for endpoint in $voters; do
+              case " $TARGETS " in *" $endpoint "*) ;; *) echo "$endpoint joined after the preview"; exit 1 ;; esac
               etcdctl --command-timeout 300s defrag || exit 1
               # All members must be up before taking the next down.
               find_voters

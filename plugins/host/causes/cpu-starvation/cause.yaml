@@ -1,5 +1,4 @@
 cause: cpu-starvation
-aliases: [processors-starved]
 component: host
 title: Node CPU is saturated
 sentence: Processes on {node} wait for CPU {host.pressure-cpu}% of the time, and for disk I/O only {host.pressure-io}%

@@ -1,5 +1,4 @@
 cause: cpu-too-old
-aliases: [processor-too-old]
 component: host
 title: CPU does not support x86-64-v2 required by images
 sentence: 'A binary requires x86-64-v2, which the CPU on {node} does not support'

@@ -1,7 +1,11 @@
 fixes:
   empty-large-file:
-    causes: [disk-full-eviction]
-    if: host.disposable-file exists
+    causes: [disk-full-eviction, etcd-disk-full]
+    if:
+      all:
+        - host.disposable-file exists
+        # An emptied file keeps its inode.
+        - not (host.etcd-inodes-used-percent at least 99 and host.etcd-disk-used-percent below 90)
     title: Empty the log or core dump that fills the disk on {node}
     effect: The contents of the file are lost. The kubelet restarts; containers keep running.
     risk: high
@@ -10,7 +14,7 @@ fixes:
     paths: [/var/log/**, /var/crash/**, /var/lib/systemd/coredump/*, /var/lib/apport/coredump/*, /var/lib/docker/containers/*/*, /core*]
     actions:
       - {use: empty-file, with: {path: '{option.remove}'}}
-      # Otherwise, it keeps DiskPressure and its taint for five more minutes.
+      # Otherwise, it keeps DiskPressure and its taint, or delays the start of etcd, for five more minutes.
       - restart-kubelet
     verify:
       command: |

@@ -17,7 +17,11 @@ impact: >-
   device".
 diagnosis: df -i shows at least 95% inode usage on a file system that Kubernetes writes to.
 proof: host.inodes-used-percent at least 95
-excludedBy: host.etcd-inodes-used-percent at least 99 and check etcd.answering is failed
+excludedBy:
+  any:
+    - host.etcd-inodes-used-percent at least 99 and check etcd.answering is failed
+    # XFS makes inodes from free blocks, so it reports none on a full disk.
+    - host.filesystem is xfs and host.disk-used-percent at least 100
 prior: 0.3
 explains: [kubelet]
 decidedBy: [host.disks]

@@ -7,7 +7,7 @@ fixes:
     risk: low
     actions:
       # Removing it would break the volumes that have been mounted since.
-      - text: Install the package with {host.package-installer}.
+      - text: Install the NFS client package and the packages that it depends on with {host.package-installer}.
         irreversible: true
         seconds: 300
         run: |

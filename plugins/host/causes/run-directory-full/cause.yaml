@@ -1,5 +1,4 @@
 cause: run-directory-full
-aliases: [run-folder-full]
 component: host
 title: /run is full
 sentence: '/run on {node} is full: new pods cannot start'

@@ -31,7 +31,7 @@ steps:
   - text: Check the audit log for SELinux denials on CNI files.
     command: ausearch -m avc -ts recent | grep -E 'cni|net.d'
   - text: Install container-selinux and relabel the CNI directories.
-    command: yum install -y container-selinux && restorecon -RFv /etc/cni /opt/cni /var/lib/cni
+    command: yum install -y container-selinux && restorecon -Rv /etc/cni /opt/cni /var/lib/cni
     risk: 'Changes the directories'' SELinux labels'
   - text: As a test only, set SELinux to permissive for a few minutes.
     command: setenforce 0

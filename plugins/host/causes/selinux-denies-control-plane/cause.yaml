@@ -35,9 +35,16 @@ decidedBy: [host.security]
 steps:
   - text: Check the AVC denials and directory labels.
     command: ausearch -m avc -ts recent; ls -ldZ {path.kubernetes} {path.etcd-data} {path.kubelet}
-  - text: Install container-selinux if missing and restore the labels.
-    command: yum install -y container-selinux && restorecon -RFv {path.kubernetes} {path.etcd-data} {path.kubelet} /usr/bin/kubelet
-    risk: 'Changes the directories'' SELinux labels'
+  - text: Install container-selinux if it is missing.
+    command: yum install -y container-selinux
+    risk: Adds the SELinux policy for containers
+  - text: >-
+      List the labels that differ from the policy, and run restorecon -v on the denied paths only. Do not add -F: it resets
+      container_file_t, without which a confined etcd cannot write its data.
+    command: restorecon -Rnv {path.kubernetes} {path.etcd-data} {path.kubelet-pki} /usr/bin/kubelet
+  - text: Only if etcd is denied its data directory, add a rule for it. The default policy has none.
+    command: semanage fcontext -a -t container_file_t {path.etcd-data}'(/.*)?' && restorecon -Rv {path.etcd-data}
+    risk: SELinux no longer keeps containers that mount this directory from writing to it
   - text: As a test only, set SELinux to permissive for a few minutes.
     command: setenforce 0
     risk: SELinux is not enforced on the node; roll back with setenforce 1

@@ -16,7 +16,6 @@ proof: seen kubelet.log.k3s-config and seen kubelet.log.k3s-config within 30 min
 supports:
   - strong: seen kubelet.log.k3s-config
   - strong: seen kubelet.log.yaml-fatal and (seen host.text.of-k3s or seen host.text.of-rke2)
-  - hint: seen kubelet.log.k3s-config and host.file.changed[{path.kubernetes}/*.yaml] at least now-1d
 prior: 0.35
 decidedBy: [kubelet.installed]
 steps:

@@ -1,5 +1,4 @@
 cause: kubelet-binary-broken
-aliases: [kubelet-program-broken]
 component: kubelet
 title: kubelet binary cannot be executed (203/EXEC)
 sentence: >-

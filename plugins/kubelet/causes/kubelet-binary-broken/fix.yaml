@@ -5,10 +5,10 @@ fixes:
     effect: Running workloads and services are not interrupted.
     risk: low
     actions:
-      - run: chmod 755 {path.kubelet-program}
+      - run: chmod u+x {path.kubelet-program}
         was: stat -c %a {path.kubelet-program}
         undo: chmod $WAS {path.kubelet-program}
         check: '[ -s {path.kubelet-program} ] && [ ! -x {path.kubelet-program} ]'
-        text: Restore the permissions of {path.kubelet-program}.
+        text: Make {path.kubelet-program} executable for its owner.
       - restart-kubelet
     verify: kubelet-answers

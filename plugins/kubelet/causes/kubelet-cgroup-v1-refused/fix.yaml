@@ -2,9 +2,8 @@ fixes:
   allow-cgroup-v1:
     causes: [kubelet-cgroup-v1-refused]
     title: Temporarily allow cgroup v1 in the kubelet
-    effect: >-
-      The kubelet restarts. This is a workaround that a future Kubernetes release will remove; migrate the node to
-      cgroup v2.
+    effect: The kubelet restarts; containers keep running.
+    workaround: The node stays on cgroup v1, which a future Kubernetes release will not support; migrate it to cgroup v2.
     risk: moderate
     interrupts: [kubelet]
     actions:

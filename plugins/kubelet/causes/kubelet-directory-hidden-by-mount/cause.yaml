@@ -1,5 +1,4 @@
 cause: kubelet-directory-hidden-by-mount
-aliases: [kubelet-folder-covered]
 component: kubelet
 title: A volume is mounted over the kubelet directory
 sentence: '{path.kubelet} on {node} is a separate mount that lacks the kubelet files'

@@ -8,17 +8,21 @@ fixes:
     actions:
       - run: |
           set -e
-          for each in $WAS; do systemctl mask "$each"; done
-          for each in $WAS; do case $each in *.swap) ;; *) systemctl stop "$each" ;; esac; done
+          for each in $TARGETS; do
+            case $each in
+            *.service) systemctl mask "$each" && systemctl stop "$each" || exit ;;
+            *) systemctl mask "$(systemd-escape --path --suffix swap "$each")" ;;
+            esac
+          done
         text: Mask the systemd and zram swap units not listed in fstab so that they do not start at boot.
-        was: !file swap-off-was.sh
+        targets: !file swap-units.sh
         undo: !file swap-off-undo.sh
         seconds: 120
-      - run: swapoff -a
+      - run: for each in $TARGETS; do ! grep -q "^$each " /proc/swaps || swapoff "$each" || exit; done
         text: Check that the swapped-out data fits in memory, then disable swap.
         check: '[ $(awk ''/^MemAvailable/ { print $2 }'' /proc/meminfo) -gt $(awk ''NR > 1 { used += $4 } END { print used + 0 }'' /proc/swaps) ]'
-        was: awk 'NR > 1 { printf "%s ", $1 }' /proc/swaps
-        undo: for each in $WAS; do grep -q "^$each " /proc/swaps || swapon "$each" || exit; done
+        targets: awk 'NR > 1 { print $1 }' /proc/swaps
+        undo: for each in $TARGETS; do grep -q "^$each " /proc/swaps || swapon "$each" || exit; done
         seconds: 300
         risk: Takes minutes if swap usage is high.
       - edit: /etc/fstab

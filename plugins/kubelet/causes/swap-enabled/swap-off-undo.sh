@@ -1,4 +1,7 @@
 set -e
-for each in $WAS; do systemctl unmask "$each"; done
+for each in $TARGETS; do
+  case $each in *.service) ;; *) each=$(systemd-escape --path --suffix swap "$each") ;; esac
+  systemctl unmask "$each"
+done
 systemctl daemon-reload
-for each in $WAS; do case $each in *.swap) ;; *) systemctl start "$each" ;; esac done
+for each in $TARGETS; do case $each in *.service) systemctl start "$each" ;; esac done

@@ -26,8 +26,10 @@ checks:
       # If new flows fail too, the entry is a consequence.
       - if: kube-proxy.stale-flow exists and kube-proxy.mode is iptables and connectivity.passed[dns-service] exists and connectivity.failed[dns-service] does not exist
         failed: 'A stale conntrack entry on {node} sends UDP traffic for Service {subject} to {kube-proxy.stale-flow}, which is not an endpoint'
+      - {if: kube-proxy.flows-read exists, unknown: 'Only the first {kube-proxy.flows-read} conntrack entries were searched for stale UDP flows'}
       - {if: kube-proxy.cluster-ips exists and kube-proxy.stale-flow does not exist, healthy: 'No stale UDP flows detected'}
     otherwise: {unknown: 'No data on UDP flows'}
 
 facts:
   kube-proxy.stale-flow: {type: text, from: [firewall.rules], pattern: '^# stale-flow (?P<subject>\S+) (?P<value>\S+)'}
+  kube-proxy.flows-read: {type: int, from: [firewall.rules], pattern: '^# flows-read (?P<value>\d+)'}

@@ -6,7 +6,7 @@ fixes:
     effect: The next packet of each flow goes to a current endpoint. Other flows are not affected.
     risk: low
     actions:
-      - text: Save a list of the entries and delete them.
+      - text: Save and delete the UDP conntrack entries that lead from {kube-proxy.stale-flow-service} to {kube-proxy.stale-flow}.
         check: command -v conntrack >/dev/null
         irreversible: true
         run: |

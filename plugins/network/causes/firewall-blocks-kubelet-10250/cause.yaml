@@ -38,10 +38,9 @@ steps:
     command: curl -k --max-time 5 https://{node}:10250/healthz
   - text: Check the blocking rule, its counters and the active firewall service.
     command: iptables -L INPUT -v -n --line-numbers | grep -E 'DROP|REJECT'; systemctl is-active firewalld ufw nftables
-  - text: Open 10250/tcp in the active firewall.
-    command: firewall-cmd --permanent --add-port=10250/tcp && firewall-cmd --reload || ufw allow 10250/tcp || iptables -I INPUT -p tcp --dport 10250 -j ACCEPT
-    risk: >-
-      Clients still have to authenticate. To roll back, use firewall-cmd --remove-port, ufw delete allow or iptables -D
+  - text: In the tool that manages the firewall, allow 10250/tcp from the nodes and the pod CIDR.
+    command: ufw allow proto tcp from {your.node_address} to any port 10250
+    risk: Repeat it for each source. Without one, the ports are open to everyone
   - text: Verify that kubectl logs works.
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system logs --tail 1 -l k8s-app=kube-proxy
 sources: [https://kubernetes.io/docs/reference/networking/ports-and-protocols/]

@@ -104,18 +104,11 @@ decidedBy: [firewall.rules, network.connect]
 steps:
   - text: Check the blocking rule, its counters and the active firewall service.
     command: iptables -L INPUT -v -n --line-numbers; systemctl is-active firewalld ufw nftables
-  - text: With firewalld, open the cluster ports. On a public network, allow only the IP addresses of nodes and administrators.
-    command: firewall-cmd --permanent --add-port={6443,2379-2380,10250,10257,10259}/tcp && firewall-cmd --reload
-    risk: 'To roll back: run firewall-cmd --permanent with --remove-port, then firewall-cmd --reload'
-  - text: With ufw, open the cluster ports. On a public network, allow only the IP addresses of nodes and administrators.
-    command: for p in 6443 2379:2380 10250 10257 10259; do ufw allow $p/tcp; done
-    risk: 'To roll back: run "ufw delete allow" for each port'
   - text: >-
-      Otherwise, allow the ports at the top of the INPUT chain, and persist this in the tool that created the blocking
-      rule.
-    command: iptables -I INPUT -p tcp -m multiport --dports 6443,2379:2380,10250,10257,10259 -j ACCEPT
-    risk: >-
-      The rule lasts until reboot and does not override nft rules in a separate table. To roll back: rerun the command with -D instead of -I
+      In the tool that manages the firewall, allow 6443/tcp and 10250/tcp from the nodes and the pod CIDR, and 2379-2380/tcp from the
+      control plane nodes. Allow 6443/tcp also from the load balancer and from the administrators, if they use it.
+    command: ufw allow proto tcp from {your.node_address} to any port 6443,10250
+    risk: Repeat it for each source. Without one, the ports are open to everyone
   - text: Test port 6443 from another node.
     command: curl -k --max-time 5 https://{node}:6443/livez
 sources: [https://kubernetes.io/docs/reference/networking/ports-and-protocols/]
@@ -178,7 +171,14 @@ checks:
                 - network.port-listening[6443] exists
                 - network.upstream[*:6443] is silent on another node
         failed: 'A process is listening on the port, but a firewall rule blocks it: {firewall.blocks}'
-      - if: firewall.blocks[6443] exists and network.port-listening[6443] exists
+      # A firewall that admits the nodes by their addresses blocks the port only for strangers.
+      - if:
+          all:
+            - firewall.blocks[6443] exists and network.port-listening[6443] exists
+            - not:
+                all:
+                  - firewall.trusted-source exists
+                  - {fact: network.connection, subject: server *, where: otherNode, in: [open]}
         degraded: 'A firewall rule blocks port {subject}: {firewall.blocks}'
     otherwise: {healthy: No firewall rule blocks the cluster ports}
 

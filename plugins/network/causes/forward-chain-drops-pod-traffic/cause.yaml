@@ -50,13 +50,13 @@ decidedBy: [firewall.rules, host.kernel-settings]
 steps:
   - text: Check the FORWARD policy, its counters and the pod CIDR.
     command: iptables -L FORWARD -v -n | head -20; grep -h cluster-cidr {path.manifests}/kube-controller-manager.yaml
-  - text: Allow forwarding to and from the pod CIDR.
-    command: iptables -I FORWARD -s 10.244.0.0/16 -j ACCEPT && iptables -I FORWARD -d 10.244.0.0/16 -j ACCEPT
-    risk: 'Use your cluster''s pod CIDR. The rules last until reboot. To roll back: rerun the commands with -D instead of -I'
+  - text: Allow forwarding from the pod CIDR, after the chains that enforce NetworkPolicies and before a final REJECT rule.
+    command: iptables -A FORWARD -s 10.244.0.0/16 -j ACCEPT
+    risk: 'Use your cluster''s pod CIDR. The rule lasts until reboot. To roll back: rerun the command with -D instead of -A'
   - text: 'Persist the rules in the tool that sets the FORWARD policy: ufw, firewalld or Docker (which sets DROP at startup).'
     command: |-
       if systemctl -q is-active firewalld; then firewall-cmd --permanent --zone=trusted --add-source=10.244.0.0/16 && firewall-cmd --reload
-      else ufw route allow from 10.244.0.0/16 && ufw route allow to 10.244.0.0/16; fi
+      else ufw route allow from 10.244.0.0/16; fi
     risk: 'Allows all traffic from pods. To roll back: use "ufw route delete" or "firewall-cmd --remove-source"'
   - text: 'Find the CNI pod of the node and delete it (most plugins add their own FORWARD rules), then test DNS from a pod.'
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system get pods -o wide --field-selector spec.nodeName={node}

@@ -6,10 +6,11 @@ fixes:
     effect: NetworkManager reloads its configuration; node interfaces stay up.
     risk: low
     actions:
+      # Without the plus sign, the devices that other files exclude would become managed.
       - place: /etc/NetworkManager/conf.d/gordian-kubernetes.conf
         content: |
           [keyfile]
-          unmanaged-devices=interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:flannel*;interface-name:cni*;interface-name:cilium*;interface-name:lxc*;interface-name:kube-ipvs*
+          unmanaged-devices+=interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:flannel*;interface-name:cni*;interface-name:cilium*;interface-name:lxc*;interface-name:kube-ipvs*
         text: Mark the CNI interfaces as unmanaged.
       - run: systemctl reload NetworkManager
         text: Reload NetworkManager.

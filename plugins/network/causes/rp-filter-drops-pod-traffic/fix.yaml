@@ -2,7 +2,8 @@ fixes:
   loosen-tunnel-rp-filter:
     causes: [rp-filter-drops-pod-traffic]
     title: Set rp_filter to loose mode on {connectivity.receiving-tunnel}
-    effect: 'Not persistent, and the routes stay asymmetric: also correct the route to the other node''s pods.'
+    effect: Nothing restarts. The setting lasts until the interface is created again.
+    workaround: The routes stay asymmetric and the check of source addresses is weaker; the repair is to correct the route to the other node's pods.
     risk: high
     actions:
       # The kernel uses the higher of this value and "all", so other interfaces stay strict.

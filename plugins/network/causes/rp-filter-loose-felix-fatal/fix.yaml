@@ -6,7 +6,6 @@ fixes:
     risk: moderate
     actions:
       - {use: set-sysctl, with: {name: net.ipv4.conf.all.rp_filter, value: '1'}}
-      - {use: set-sysctl, with: {name: net.ipv4.conf.default.rp_filter, value: '1'}}
     verify:
       command: '[ "$(sysctl -n net.ipv4.conf.all.rp_filter)" = 1 ]'
       says: rp_filter remains 1

@@ -1,5 +1,4 @@
 cause: underlay-drops-pod-addresses
-aliases: [calico-unencapsulated-traffic-dropped]
 component: connectivity
 title: 'The network between nodes drops unencapsulated packets with pod addresses'
 sentence: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes'

@@ -4,6 +4,7 @@ fixes:
     if: network.mtu[flannel.1] exists or network.mtu[vxlan.calico] exists
     title: Disable checksum offload on the VXLAN interface, now and at boot
     effect: 'CPU usage rises slightly; traffic is not interrupted.'
+    workaround: The kernel or driver still computes wrong checksums; the repair is to update it.
     risk: low
     actions:
       - {use: disable-tx-checksum, with: {link: flannel.1}, if: 'network.mtu[flannel.1] exists'}

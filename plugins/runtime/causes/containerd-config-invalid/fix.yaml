@@ -5,8 +5,8 @@ fixes:
     causes: [containerd-config-invalid]
     if: runtime.invalid-tables-from[{path.runtime-settings}] exists and runtime.invalid-tables-to[{path.runtime-settings}] exists
     title: Comment out the invalid registry settings in lines {runtime.invalid-tables-from}-{runtime.invalid-tables-to} of {path.runtime-settings}
-    effect: >-
-      containerd starts, and the kubelet restarts. Until you correct those lines, images are pulled without the mirrors or credentials in them.
+    effect: containerd starts, and the kubelet restarts.
+    workaround: Images are pulled without the mirrors or credentials in the lines that are commented out; correct those lines and enable them again.
     risk: moderate
     interrupts: [runtime, kubelet]
     actions:

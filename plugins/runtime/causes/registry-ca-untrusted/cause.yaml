@@ -20,13 +20,15 @@ steps:
   - text: >-
       Get the CA certificate from the registry's administrator, and save it as ca.crt in /etc/containerd/certs.d/{runtime.untrusted-registry}.
       containerd reads it if config_path is /etc/containerd/certs.d. Do not turn off verification.
+  - text: >-
+      If the registry has a hosts.toml or is a mirror, set ca to that file in its host table there. If config.toml has the mirrors, set
+      ca_file in the registry's tls table. In the system store, every program on the node would trust the CA for any server.
 sources: [https://github.com/containerd/containerd/blob/main/docs/hosts.md]
 
 facts:
   runtime.certs-directory: {type: text, from: [runtime.registry-trust], pattern: '^config-path (?P<value>\S+)$'}
   runtime.indirect-registry: {type: text, from: [runtime.registry-trust], pattern: '^indirect (?P<value>\S+)$'}
   runtime.other-registry-file: {type: text, from: [runtime.registry-trust], pattern: '^other-file (?P<value>.+)'}
-  runtime.trust-store: {type: text, from: [runtime.registry-trust], pattern: '^store (?P<value>\S+)$'}
   runtime.untrusted-registry: {type: text, from: [runtime.registry-trust], pattern: '^registry (?P<value>\S+) has a certificate from a CA'}
 
 probes:

@@ -2,7 +2,7 @@
 fixes:
   trust-registry-ca:
     causes: [registry-ca-untrusted]
-    if: &certs-directory-works
+    if:
       all:
         - runtime.indirect-registry does not exist
         - any:
@@ -10,14 +10,14 @@ fixes:
             # config_path conflicts with mirrors in config.toml, and would turn on any files that are ignored now.
             - all:
                 - runtime.certs-directory in [none, "/etc/containerd/certs.d:/etc/docker/certs.d"]
-                - runtime.file-version in [2, 3]
+                - runtime.file-version in [2, 3, 4]
                 - runtime.registry-mirror does not exist
                 - runtime.other-registry-file does not exist
     title: Trust your CA for the registry {runtime.untrusted-registry} only
     effect: containerd and the kubelet restart, and waiting pods pull their images again. Containers keep running.
     risk: moderate
     interrupts: [runtime, kubelet]
-    ask: &ca
+    ask:
       id: ca
       question: Which PEM file has the CA certificate of {runtime.untrusted-registry}? Cancel if you do not know this registry.
       file: true
@@ -35,7 +35,7 @@ fixes:
         changes: [{set: [plugins, io.containerd.grpc.v1.cri, registry, config_path], to: /etc/containerd/certs.d}]
       - edit: '{path.runtime-settings}'
         format: toml
-        if: runtime.certs-directory is not /etc/containerd/certs.d and runtime.file-version is 3
+        if: runtime.certs-directory is not /etc/containerd/certs.d and runtime.file-version in [3, 4]
         text: Make containerd read /etc/containerd/certs.d.
         changes: [{set: [plugins, io.containerd.cri.v1.images, registry, config_path], to: /etc/containerd/certs.d}]
       - unit: '{unit.runtime}'
@@ -53,42 +53,6 @@ fixes:
         {use:kubelet-is-up}
         ca=/etc/containerd/certs.d/{runtime.untrusted-registry}/gordian-ca.crt
         curl -sS --max-time 5 --cacert $ca -o /dev/null https://{runtime.untrusted-registry}/v2/ || exit 1
-        {use:registry-is-accepted}
-      says: the CA verifies {runtime.untrusted-registry}, and containerd no longer rejects it
-      stable: 15
-      within: 90
-
-  trust-registry-ca-on-node:
-    causes: [registry-ca-untrusted]
-    if: {all: [runtime.trust-store exists, not: *certs-directory-works]}
-    title: Add your CA for {runtime.untrusted-registry} to the system store
-    effect: >-
-      This containerd configuration cannot take a CA for one registry, so all programs on the node will trust it, for any server.
-      containerd and the kubelet restart; containers keep running.
-    risk: high
-    interrupts: [runtime, kubelet]
-    ask: *ca
-    paths: [/usr/local/share/ca-certificates/gordian-*.crt, /etc/pki/ca-trust/source/anchors/gordian-*.crt]
-    actions:
-      - use: trust-ca-on-node
-        if: runtime.trust-store is update-ca-certificates
-        with:
-          file: /usr/local/share/ca-certificates/gordian-{runtime.untrusted-registry}.crt
-          server: '{runtime.untrusted-registry}'
-          update: update-ca-certificates
-      - use: trust-ca-on-node
-        if: runtime.trust-store is update-ca-trust
-        with:
-          file: /etc/pki/ca-trust/source/anchors/gordian-{runtime.untrusted-registry}.crt
-          server: '{runtime.untrusted-registry}'
-          update: update-ca-trust
-      - restart-containerd
-      - restart-kubelet
-    verify:
-      command: |
-        {use:containerd-is-up}
-        {use:kubelet-is-up}
-        curl -sS --max-time 5 -o /dev/null https://{runtime.untrusted-registry}/v2/ || exit 1
         {use:registry-is-accepted}
       says: the CA verifies {runtime.untrusted-registry}, and containerd no longer rejects it
       stable: 15

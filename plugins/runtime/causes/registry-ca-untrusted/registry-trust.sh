@@ -4,11 +4,6 @@ containerd_settings
 directory=$(printf '%s\n' "$dump" |
   awk '/^ *\[/ { cri = /[.]registry\]$/ } cri && $1 == "config_path" { gsub(/["\047]/, "", $3); print $3; exit }')
 echo "config-path ${directory:-none}"
-if have update-ca-trust; then
-  echo 'store update-ca-trust'
-elif have update-ca-certificates && [ -d "$ROOT/usr/local/share/ca-certificates" ]; then
-  echo 'store update-ca-certificates'
-fi
 certs=$ROOT/etc/containerd/certs.d
 # A pod's author chooses the registry. So only a host name is taken from the log, only containerd's own request is
 # repeated, without credentials, and nothing that the server says is printed.

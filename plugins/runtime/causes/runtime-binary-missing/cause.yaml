@@ -1,5 +1,4 @@
 cause: runtime-binary-missing
-aliases: [runtime-program-missing]
 component: runtime
 title: runc binary is missing
 sentence: The runtime on {node} cannot execute runc or its shim to start containers

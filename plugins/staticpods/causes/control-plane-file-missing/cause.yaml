@@ -4,7 +4,7 @@ title: File referenced in a control plane manifest is missing
 sentence: 'A control plane component on {node} cannot start: {static-pods.absent-file} is missing'
 object:
   - {file: '{static-pods.absent-file}', actual: missing, expected: present}
-  - {file: '{seen.file}', actual: missing, expected: present}
+  - {file: '{seen.file}', actual: missing, expected: present, sentence: 'A control plane component on {node} cannot start: {seen.file} is missing'}
   - {file: '{path.kubernetes}'}
 messages:
   - 'open {path.kubernetes}/...: no such file or directory'
@@ -16,14 +16,14 @@ diagnosis: >-
   A file referenced in a manifest does not exist. In addition, a control plane component is unhealthy or has logged "no
   such file or directory" in the last 30 minutes.
 proof:
-  all:
-    - static-pods.absent-file exists
-    - any:
+  any:
+    - all:
+        - static-pods.absent-file exists or static-pods.unmounted-file exists
         - seen static-pods.log.file-missing within 30 minutes
-        - check apiserver.live is failed
-        - check etcd.answering is failed
-        - check scheduler.healthy is failed
-        - check controller-manager.healthy is failed
+    - static-pods.absent-file[kube-apiserver] exists and check apiserver.live is failed
+    - static-pods.absent-file[etcd] exists and check etcd.answering is failed
+    - static-pods.absent-file[kube-scheduler] exists and check scheduler.healthy is failed
+    - static-pods.absent-file[kube-controller-manager] exists and check controller-manager.healthy is failed
 supports:
   - moderate: static-pods.absent-file exists
   - moderate: seen static-pods.log.file-missing

@@ -7,13 +7,21 @@ fixes:
     risk: high
     snapshotsEtcd: true
     actions:
-      - run: !file reissue-component-certificate.sh
-        touches: ['{path.pki}']
-        check: !file component-certificate-again-check.sh
-        seconds: 120
-        text: >-
-          Use kubeadm to reissue each incomplete certificate/key pair from its CA. Files left from the old pairs are
-          moved to the backup directory.
+      - if: static-pods.absent-file contains "/apiserver-etcd-client."
+        use: reissue-missing-pair
+        with: {name: apiserver-etcd-client, ca: etcd/ca}
+      - if: static-pods.absent-file contains "/apiserver-kubelet-client."
+        use: reissue-missing-pair
+        with: {name: apiserver-kubelet-client, ca: ca}
+      - if: static-pods.absent-file contains "/front-proxy-client."
+        use: reissue-missing-pair
+        with: {name: front-proxy-client, ca: front-proxy-ca}
+      - if: static-pods.absent-file contains "/etcd/server."
+        use: reissue-missing-pair
+        with: {name: etcd/server, ca: etcd/ca}
+      - if: static-pods.absent-file contains "/etcd/peer."
+        use: reissue-missing-pair
+        with: {name: etcd/peer, ca: etcd/ca}
     verify:
       command: |
         {use:control-plane-is-up}
@@ -22,9 +30,17 @@ fixes:
       stable: 30
       within: 420
 
-commands:
-  absent-pairs:
-    run: !file absent-pairs.sh
+actions:
+  # `name` and `ca` are paths in the PKI directory, without the suffix.
+  reissue-missing-pair:
+    text: Use kubeadm to reissue {with.name}.crt and {with.name}.key from their CA. What is left of the old pair is backed up.
+    check: |
+      command -v kubeadm >/dev/null && [ -s {path.pki}/{with.ca}.key ] && [ -s {path.pki}/{with.ca}.crt ] || exit 1
+      [ ! -e {path.pki}/{with.name}.crt ] || [ ! -e {path.pki}/{with.name}.key ]
+    run: !file reissue-component-certificate.sh
+    touches: ['{path.pki}/{with.name}.crt', '{path.pki}/{with.name}.key']
+    seconds: 120
 
+commands:
   control-plane-is-up:
     run: !file control-plane-is-up.sh

@@ -1,16 +1,15 @@
 set -e
-{use:absent-pairs}
 {use:etcd-pair}
-new=$(mktemp -d {path.kubernetes}/.gordian.XXXXXX)
-trap 'rm -rf "$new"' EXIT
+name={with.name}
 version=$(kubeadm version -o short)
-for name in apiserver-etcd-client apiserver-kubelet-client front-proxy-client; do
-  absent $name || continue
-  rm -f "$pki/$name.crt" "$pki/$name.key"
-  kubeadm init phase certs $name --kubernetes-version "$version"
-done
-member=$(sed -n 's/^ *- --name=//p' $m/etcd.yaml | head -n 1)
-for name in server peer; do
-  absent etcd/$name || continue
-  etcd_pair $name "$member" "$version"
-done
+case $name in
+etcd/*)
+  new=$(mktemp -d {path.kubernetes}/.gordian.XXXXXX)
+  trap 'rm -rf "$new"' EXIT
+  etcd_pair "${name#etcd/}" "$(sed -n 's/^ *- --name=//p' {path.manifests}/etcd.yaml | head -n 1)" "$version"
+  ;;
+*)
+  rm -f {path.pki}/"$name.crt" {path.pki}/"$name.key"
+  kubeadm init phase certs "$name" --cert-dir {path.pki} --kubernetes-version "$version"
+  ;;
+esac

@@ -34,7 +34,7 @@ excludedBy: check time.synchronized is healthy and certificate.validity is not-y
 supports:
   - hint: seen time.log.either-end
   - moderate: seen certificates.log.expired-at-joining
-  - hint: seen time.log.unsynchronized
+  - {if: seen time.log.unsynchronized, weight: 1}
   - hint: seen time.log.not-yet-valid and seen time.log.unsynchronized
   - moderate: seen time.log.not-yet-valid within 10 minutes
   - moderate: seen time.log.behind-at-joining

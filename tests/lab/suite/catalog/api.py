@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """The API server, and objects that block it or the workloads."""
+import base64
+
 from .. import objects
 from ..acceptance import Unhealthy
 from ..incident import DECISION, Incident
@@ -35,19 +37,39 @@ class WebhookBackendDown(Incident):
     """A webhook that fails closed has lost its backend."""
     name, tier = "webhook-backend-down", 1
     source = "https://github.com/projectcapsule/capsule/issues/787"
+    # It admits everything. A review of v1beta1 need not repeat the UID of the request, so the answer can be constant.
+    SERVER = """error_log stderr;
+events { }
+http {
+  access_log off;
+  server {
+    listen 8080 ssl;
+    ssl_certificate tls.pem;
+    ssl_certificate_key tls.pem;
+    default_type application/json;
+    return 200 '{"apiVersion": "admission.k8s.io/v1beta1", "kind": "AdmissionReview", "response": {"allowed": true}}';
+  }
+}
+"""
 
     def plan(self):
         self.kind = self.pick("kind", ["Validating", "Mutating"])
         self.owner = self.pick("owner", ["kyverno", "gatekeeper", "capsule"])
         self.is_uninstalled = self.pick("backend", {"uninstalled": True, "scaled to zero": False})
-        self.answers["backend"] = "retired"
+        self.answers |= {"backend": "retired", "intended": "no"}
         return self.cause(f"api {self.kind.lower()}webhookconfiguration {self.owner}", [], rf"(?is)\A(?=.*webhook)(?=.*{self.owner})", "webhook-backend-unreachable", "no-pods")
 
     def happen(self):
+        pem = self.cluster.run("cp1", f"""openssl req -x509 -newkey rsa:2048 -nodes -keyout - -subj /CN=webhook \
+            -addext subjectAltName=DNS:{self.owner}.default.svc 2> /dev/null""")
         if not self.is_uninstalled:
-            self.create(objects.deployment(self.owner, objects.pod_spec(), 0, "default"), objects.service(self.owner, "default"))
-        webhook = {"name": f"pods.{self.owner}.test", "failurePolicy": "Fail", "sideEffects": "None", "admissionReviewVersions": ["v1"], "rules": [POD_RULE],
-                   "clientConfig": {"service": {"namespace": "default", "name": self.owner, "port": 80, "path": "/admit"}}}
+            server = {"image": "images.lab.test/nginx:1.22", "command": ["/start"], "volumeMounts": [{"name": "files", "mountPath": "/etc/nginx"}]}
+            pod = objects.pod_spec(None, server, volumes=[{"name": "files", "secret": {"secretName": self.owner}}])
+            self.create(objects.named("Secret", self.owner, "default", stringData={"nginx.conf": self.SERVER, "tls.pem": pem}),
+                        objects.deployment(self.owner, pod, 0, "default"), objects.service(self.owner, "default"))
+        ca_bundle = base64.b64encode(pem[pem.index("-----BEGIN CERTIFICATE"):].encode()).decode()
+        webhook = {"name": f"pods.{self.owner}.test", "failurePolicy": "Fail", "sideEffects": "None", "admissionReviewVersions": ["v1beta1"], "rules": [POD_RULE],
+                   "clientConfig": {"caBundle": ca_bundle, "service": {"namespace": "default", "name": self.owner, "port": 80, "path": "/admit"}}}
         self.create(objects.named(f"{self.kind}WebhookConfiguration", self.owner, api="admissionregistration.k8s.io/v1", webhooks=[webhook]))
         self.cluster.run("cp1", "while kubectl run try --image=none --dry-run=server; do sleep 1; done")
         self.deploy(self.pick_application(), ["w1"])

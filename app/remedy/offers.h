@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The step after the verdict: which fixes each cause offers, in which order, and its editor (ADR 39). Pure;
+// any thread.
+
+#include "remedy/reverts.h"
+
+namespace gordian {
+
+/// What only the engine knows.
+struct OfferEvidence {
+    PackReverts packReverts;
+    /// Whether a value of the cause may come from text that a tenant wrote.
+    std::function<bool(const CauseVerdict &)> isUntrusted;
+    /// Whether the node, or for an empty ID the API, was read by Gordian itself.
+    std::function<bool(const QString &node)> isQueried;
+};
+
+/// Adds reverts and other changes to the packs' fixes that the causes have, and sets the obstacles of their
+/// differences.
+void chooseOffers(Diagnosis &diagnosis, const RemedyContext &context, const OfferEvidence &evidence);
+
+} // namespace gordian

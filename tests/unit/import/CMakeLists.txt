@@ -1,0 +1,5 @@
+gordian_add_test(unit tst_pastedtext LINK gordian_import gordian_test_support)
+gordian_add_test(unit tst_bundle LINK gordian_import)
+gordian_add_test(unit tst_hosttexts LINK gordian_import)
+gordian_add_test(unit tst_plaintext LINK gordian_import)
+gordian_add_test(unit tst_longtext LINK gordian_import)
