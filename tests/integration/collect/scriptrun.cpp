@@ -96,7 +96,9 @@ Run collect(const ShellSetup &setup, const QVector<QVector<Probe>> &waves, const
     node.id = QStringLiteral("n");
     node.via = Via::Local;
     collector.start({node}, options);
-    run.ended = !finished.isEmpty() || finished.wait(60000);
+    // The script runs at nice 10, so beside other tests it gets a tenth of a CPU, and less under strace.
+    // The probes that must be killed sleep for longer than this.
+    run.ended = !finished.isEmpty() || finished.wait(140000);
     return run;
 }
 
