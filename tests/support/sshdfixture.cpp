@@ -97,7 +97,9 @@ bool SshdFixture::start(const QStringList &lines, const QStringList &hostKeyType
         + QStringList{QStringLiteral("/usr/sbin/sshd"), QStringLiteral("-D"), QStringLiteral("-e"),
                       QStringLiteral("-f"), path(QStringLiteral("sshd_config"))};
     m_process->start(words.first(), words.mid(1));
-    return m_process->waitForStarted() && QTest::qWaitFor([this] { return connectTo(m_port) == 0; }, 10000);
+    const auto hasExited = [this] { return m_process->state() == QProcess::NotRunning; };
+    return m_process->waitForStarted()
+        && QTest::qWaitFor([&] { return hasExited() || connectTo(m_port) == 0; }, 10000) && !hasExited();
 }
 
 void SshdFixture::stop()
@@ -124,6 +126,10 @@ QByteArray SshdFixture::knownHostsLine(const QString &keyType) const
 
 QList<qint64> SshdFixture::sessions() const
 {
+    // Without a process the ID is 0, which is the parent of init and so an ancestor of every process.
+    if (m_process->processId() == 0) {
+        return {};
+    }
     QList<qint64> family = {m_process->processId()};
     const QStringList all = QDir(QStringLiteral("/proc")).entryList(QDir::Dirs);
     for (bool grew = true; grew;) {

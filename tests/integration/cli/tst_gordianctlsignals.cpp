@@ -25,6 +25,18 @@ namespace tst_gordianctlsignals {
 
 using namespace gordian;
 
+namespace {
+
+/// The ID of a process that has exited is 0, which would signal the whole group of the test.
+void send(const QProcess &process, int number)
+{
+    if (process.processId() > 0) {
+        ::kill(static_cast<pid_t>(process.processId()), number);
+    }
+}
+
+} // namespace
+
 class TestGordianctlSignals : public QObject {
     Q_OBJECT
 
@@ -97,7 +109,7 @@ void TestGordianctlSignals::signalKeepsPartialResults()
     QFETCH(int, number);
     const auto process = startAndCollectSome();
     QVERIFY(process != nullptr);
-    ::kill(static_cast<pid_t>(process->processId()), number);
+    send(*process, number);
     QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 10000);
     const QByteArray out = process->readAllStandardOutput();
     const QByteArray err = process->readAllStandardError();
@@ -123,7 +135,7 @@ void TestGordianctlSignals::killKeepsPartialCase()
                               QFile::copy(m_home->path(QStringLiteral("c.gordian")), alone)
                                   && CaseStore::read(alone).value_or(Case()).artifacts.size() >= 8),
                              20000);
-    ::kill(static_cast<pid_t>(process->processId()), SIGKILL);
+    process->kill();
     QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 10000);
     const auto kept = CaseStore::read(m_home->path(QStringLiteral("c.gordian")));
     QVERIFY(kept.has_value());
@@ -140,10 +152,9 @@ void TestGordianctlSignals::rapidSignalsCountAsOne()
 {
     const auto process = startAndCollectSome();
     QVERIFY(process != nullptr);
-    const auto pid = static_cast<pid_t>(process->processId());
-    ::kill(pid, SIGTERM);
-    ::kill(pid, SIGTERM);
-    ::kill(pid, SIGHUP);
+    send(*process, SIGTERM);
+    send(*process, SIGTERM);
+    send(*process, SIGHUP);
     QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 10000);
     QCOMPARE(process->exitStatus(), QProcess::NormalExit);
     QVERIFY(process->exitCode() >= 3 && process->exitCode() <= 5);
@@ -162,12 +173,11 @@ void TestGordianctlSignals::laterSignalExitsImmediately()
                        QStringLiteral("--appendix"), QStringLiteral("--html=pipe")});
     pollfd written{reader, POLLIN, 0};
     QTRY_VERIFY_WITH_TIMEOUT(::poll(&written, 1, 0) == 1 && (written.revents & POLLIN) != 0, 30000);
-    const auto pid = static_cast<pid_t>(process->processId());
-    ::kill(pid, SIGINT);
-    ::kill(pid, SIGINT);
+    send(*process, SIGINT);
+    send(*process, SIGINT);
     QTest::qWait(1200);
     QCOMPARE(process->state(), QProcess::Running);
-    ::kill(pid, SIGINT);
+    send(*process, SIGINT);
     QTRY_COMPARE_WITH_TIMEOUT(process->state(), QProcess::NotRunning, 10000);
     QCOMPARE(process->exitStatus(), QProcess::CrashExit);
     ::close(reader);

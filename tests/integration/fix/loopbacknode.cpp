@@ -5,12 +5,13 @@
 
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
 #include <QStandardPaths>
 
 #include <unistd.h>
 
 #include <csignal>
+#include <filesystem>
+#include <format>
 
 namespace {
 
@@ -29,7 +30,7 @@ calls=0
 # A login shell may stand between.
 sshd=$PPID
 until grep -q '^sshd' "/proc/$sshd/comm"; do
-    sshd=$(sed 's/.*) . //; s/ .*//' "/proc/$sshd/stat")
+    sshd=$(sed 's/.*) . //; s/ .*//' "/proc/$sshd/stat") || exit
 done
 {
     while IFS= read -r line; do
@@ -115,15 +116,15 @@ bool LoopbackNode::restart()
 /// Every process in its namespace.
 void LoopbackNode::killAll() const
 {
-    const auto namespaceOf = [](const QString &pid) {
-        return QFileInfo(QStringLiteral("/proc/%1/ns/mnt").arg(pid)).symLinkTarget();
+    const auto isInside = [this](const QString &pid) {
+        std::error_code gone;
+        return std::filesystem::equivalent(std::format("/proc/{}/ns/mnt", pid.toStdString()),
+                                           std::format("/proc/{}/ns/mnt", m_server.processId()), gone);
     };
-    const QString its = namespaceOf(QString::number(m_server.processId()));
-    const QStringList all = QDir(QStringLiteral("/proc")).entryList(QDir::Dirs);
-    for (const QString &pid : all) {
-        if (pid.toInt() > 0 && !its.isEmpty() && namespaceOf(pid) == its) {
-            ::kill(pid.toInt(), SIGKILL);
-        }
+    QStringList all = QDir(QStringLiteral("/proc")).entryList(QDir::Dirs);
+    all.removeIf([&](const QString &pid) { return pid.toInt() <= 0 || !isInside(pid); });
+    for (const QString &pid : isInside(QStringLiteral("self")) ? QStringList() : all) {
+        ::kill(pid.toInt(), SIGKILL);
     }
 }
 

@@ -27,6 +27,7 @@ private slots:
     void distinguishesSignalFromExit();
     void detectsKilledSession();
     void detectsSilentPeer();
+    void aServerThatFailsToStartKillsNothing();
     void slowLinkStaysAlive();
     void stopsReadingWhilePaused();
     void boundsBufferForSlowReader();
@@ -141,6 +142,17 @@ void TestShell::detectsSilentPeer()
     m_scene->server.freezeSessions();
     QTRY_VERIFY_WITH_TIMEOUT(probe->failure.has_value(), 20000);
     QCOMPARE(probe->failure->layer, ConnectLayer::LinkLost);
+}
+
+void TestShell::aServerThatFailsToStartKillsNothing()
+{
+    QProcess bystander;
+    bystander.start(QStringLiteral("cat"), {});
+    QVERIFY(bystander.waitForStarted());
+    QVERIFY(!SshdFixture().start({QStringLiteral("NoSuchOption yes")}));
+    bystander.closeWriteChannel();
+    QVERIFY(bystander.waitForFinished());
+    QCOMPARE(bystander.exitStatus(), QProcess::NormalExit);
 }
 
 // At 1 KB/s, sending the script exceeds the keepalive timeout, and nothing is received meanwhile.

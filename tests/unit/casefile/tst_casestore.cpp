@@ -15,7 +15,6 @@
 #include <QtEndian>
 #include <QtTest>
 
-#include <csignal>
 #include <numeric>
 
 namespace tst_casestore {
@@ -171,7 +170,7 @@ private slots:
             QVERIFY(child.waitForReadyRead(20000));
             said += child.readAllStandardOutput();
         }
-        ::kill(static_cast<pid_t>(child.processId()), SIGKILL);
+        child.kill();
         QVERIFY(child.waitForFinished());
         said += child.readAllStandardOutput();
         const auto whole = CaseStore::read(path("k.gordian"));
@@ -195,7 +194,7 @@ private slots:
                 said += child.readAllStandardOutput();
             }
             QThread::usleep(static_cast<unsigned long>(attempt) * 397);
-            ::kill(static_cast<pid_t>(child.processId()), SIGKILL);
+            child.kill();
             QVERIFY(child.waitForFinished());
             said += child.readAllStandardOutput();
             QFile::remove(path("alone.gordian"));
