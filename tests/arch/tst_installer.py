@@ -2,6 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """Which files are linted, and what a machine with old tools is told."""
+import json
 import os
 import pathlib
 import shutil
@@ -17,7 +18,7 @@ class InDirectory(unittest.TestCase):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
 
 
-class NewFiles(InDirectory):
+class InRepository(InDirectory):
     def setUp(self):
         super().setUp()
         self.git("init", "--quiet")
@@ -37,6 +38,8 @@ class NewFiles(InDirectory):
         self.git("add", "--all")
         self.git("commit", "--quiet", "--message=change")
 
+
+class NewFiles(InRepository):
     def run_lint(self, *files, release="released"):
         return subprocess.run([INSTALLER / "lint-new", "--list", "--release", release, *files], cwd=self.root, capture_output=True, text=True)
 
@@ -81,6 +84,47 @@ class NewFiles(InDirectory):
         run = self.run_lint(release="0123abcd")
         self.assertEqual(run.returncode, 1)
         self.assertIn("git fetch --unshallow", run.stderr)
+
+
+class PassedSources(InRepository):
+    """With a clang-tidy that records its calls, and finds fault with the word BAD."""
+
+    def setUp(self):
+        super().setUp()
+        for directory in ("app", "build/tidy", "build/lint/bin"):
+            (self.root / directory).mkdir(parents=True)
+        self.write(".gitignore", "build\n")
+        self.write(".clang-tidy", "Checks: a\n")
+        self.write("app/new.h", "// one\n")
+        self.write("app/new.cpp", '\n#include "new.h"\n')
+        self.compile_with("-O1")
+        self.linters = self.root / "build/lint/bin"
+        self.write("build/lint/bin/clang-tidy-22", '#!/bin/sh\n[ "$1" = --version ] && exec echo 22\necho >>build/calls\n! grep BAD app/*\n')
+        (self.linters / "clang-tidy-22").chmod(0o755)
+
+    def compile_with(self, option):
+        source = self.root / "app/new.cpp"
+        command = {"directory": str(self.root), "file": str(source), "command": f"c++ {option} -o new.o -c {source}"}
+        self.write("build/tidy/compile_commands.json", json.dumps([command]))
+
+    def lint(self):
+        """The exit code, and whether clang-tidy ran."""
+        calls = self.root / "build/calls"
+        calls.unlink(missing_ok=True)
+        environment = os.environ | {"PATH": f"{self.linters}:{os.environ['PATH']}"}
+        command = [INSTALLER / "lint-new", "--release", "released", "--linters", self.linters]
+        return subprocess.run(command, cwd=self.root, env=environment, stdout=subprocess.DEVNULL).returncode, calls.exists()
+
+    def test_a_source_is_checked_again_only_if_an_input_has_changed(self):
+        for change in (lambda: None, lambda: self.write("app/new.h", "// two\n"), lambda: self.write(".clang-tidy", "Checks: b\n"),
+                       lambda: self.compile_with("-O2")):
+            change()
+            self.assertEqual([self.lint(), self.lint()], [(0, True), (0, False)])
+
+    def test_a_failure_is_not_remembered(self):
+        self.assertEqual(self.lint(), (0, True))
+        self.write("app/new.h", "// BAD\n")
+        self.assertEqual([self.lint(), self.lint()], [(1, True), (1, True)])
 
 
 class Tools(InDirectory):
