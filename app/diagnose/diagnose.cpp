@@ -55,6 +55,7 @@ void addOffers(RuleEvaluator &eval, Diagnosis &diagnosis)
         diagnosis, RemedyContext::of(facts.investigated(), diagnosis, facts.knowledge()),
         {[&](const AssessedChange &change) { return fixesForChange(eval, change); },
          [&](const CauseVerdict &cause) { return reliesOnTenantText(facts, cause); },
+         [&](const CauseVerdict &cause) { return hasObjectFromTenantText(facts, cause); },
          [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); }});
     joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
 }

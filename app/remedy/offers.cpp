@@ -101,7 +101,7 @@ Changed OfferChooser::differencesOf(const CauseVerdict &cause) const
 std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Changed &differences) const
 {
     // A tenant must not choose what the operator is invited to change.
-    const ObjectRef own = m_evidence.isUntrusted(cause) ? ObjectRef() : cause.fault.object;
+    const ObjectRef own = m_evidence.hasUntrustedObject(cause) ? ObjectRef() : cause.fault.object;
     QVector<ObjectRef> objects = QList{own} + mapped(differences, &AssessedChange::object);
     for (const FailureGroup &group :
          m_diagnosis.workloads ? m_diagnosis.workloads->groups : QVector<FailureGroup>()) {

@@ -14,6 +14,8 @@ struct OfferEvidence {
     PackReverts packReverts;
     /// Whether a value of the cause may come from text that a tenant wrote.
     std::function<bool(const CauseVerdict &)> isUntrusted;
+    /// Whether even the name of its object may.
+    std::function<bool(const CauseVerdict &)> hasUntrustedObject;
     /// Whether the node, or for an empty ID the API, was read by Gordian itself.
     std::function<bool(const QString &node)> isQueried;
 };

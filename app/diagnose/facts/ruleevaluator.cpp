@@ -40,6 +40,17 @@ bool reliesOnTenantText(const FactStore &facts, const CauseVerdict &cause)
                                [&](const Evidence &each) { return facts.isTenantText(each.source); });
 }
 
+bool hasObjectFromTenantText(const FactStore &facts, const CauseVerdict &cause)
+{
+    const ObjectRef &object = cause.fault.object;
+    return reliesOnTenantText(facts, cause)
+        && std::ranges::none_of(cause.proof + cause.supports, [&](const Evidence &each) {
+               const QString text = each.lines.join(u' ');
+               return !facts.isTenantText(each.source) && text.simplified().split(u' ').contains(object.name)
+                   && (text.contains(object.in) || each.source.section.contains(object.in));
+           });
+}
+
 RuleEvaluator::RuleEvaluator(const FactStore &facts)
     : m_facts(facts),
       m_log(facts, TenantText::Excluded, std::bind_front(&RuleEvaluator::holds, this)),

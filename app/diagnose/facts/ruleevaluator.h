@@ -22,6 +22,8 @@ struct EvaluatedCheck {
 
 /// It is about workloads, and a tenant can write some of its evidence.
 bool reliesOnTenantText(const FactStore &facts, const CauseVerdict &cause);
+/// The same, and the rest of its evidence does not show its object.
+bool hasObjectFromTenantText(const FactStore &facts, const CauseVerdict &cause);
 
 class RuleEvaluator {
 public:
