@@ -3,6 +3,7 @@
 
 #include "remedy/objectnames.h"
 
+#include "core/statechange.h"
 #include "state/apifields.h"
 
 #include <QDir>
@@ -59,6 +60,11 @@ bool isOfApi(const ObjectRef &object)
 QString &containerOf(Change &change)
 {
     return &change.container() == &change.object.name ? change.object.name : change.object.in;
+}
+
+QString ruleText(const QString &name, const QString &value)
+{
+    return value == kPresent ? name : QString(name + u' ' + value);
 }
 
 QStringList keysOfField(const QString &name)

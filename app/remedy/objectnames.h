@@ -43,6 +43,9 @@ inline constexpr QLatin1String kServerLine("server:");
 /// The name under which that line is changed.
 inline constexpr QLatin1String kServerSetting("clusters[0].cluster.server");
 
+/// The whole text of a rule of the state. The value is its verdict, if that is kept apart.
+QString ruleText(const QString &name, const QString &value);
+
 /// "spec.containers[web].image" has the keys spec, containers, [web] and image. Empty if it is invalid.
 QStringList keysOfField(const QString &name);
 

@@ -183,10 +183,7 @@ std::optional<Change> objectRevert(const AssessedChange &difference, const State
     switch (difference.object.kind) {
     case ObjectKind::Rule:
         change.object.in = item.name;
-        // The verdict of an nftables rule is its value.
-        change.object.name += difference.object.name.startsWith(u'-')
-            ? QString()
-            : QString(u' ' + difference.before + difference.after);
+        change.object.name = ruleText(change.object.name, difference.before + difference.after);
         [[fallthrough]];
     case ObjectKind::Route:
     case ObjectKind::Module:

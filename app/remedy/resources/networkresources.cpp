@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Links, routes and firewall rules. Each could cut off SSH, so the node undoes it unless the workstation
-// stays.
+// Links, routes, and the rules of firewalls and of routing. Each could cut off SSH, so the node undoes it
+// unless the workstation stays.
 
 #include "core/statechange.h"
 #include "core/text/shellquote.h"
@@ -87,6 +87,31 @@ StepsOrMistake nftablesRule(const Change &change, const ChangeSite &site)
     return guarded(action, {});
 }
 
+/// "PRIORITY: SELECTOR ACTION", as `ip rule` prints it. Among rules of one priority, the kernel may delete
+/// another, and adds a rule last, so it must be the only one.
+StepsOrMistake routingRule(const Change &change)
+{
+    const QString &name = change.object.name;
+    if (!matches(name, R"(\d{1,10}:(?: [A-Za-z0-9_][A-Za-z0-9_.:/-]*)+)")) {
+        return invalidName(change);
+    }
+    const QString priority = name.section(u':', 0, 0);
+    const QString shown = u"\"$(ip -4 rule show pref %1 | tr '\\t' ' ' | sed 's/ *$//')\""_s.arg(priority);
+    const QString isFree = u"[ -z %1 ]"_s.arg(shown);
+    const QString isIt = u"[ %1 = %2 ]"_s.arg(shown, shellQuoted(name));
+    const QString add = u"ip -4 rule add pref %1 %2"_s.arg(priority, name.section(u' ', 1));
+    const QString remove = u"ip -4 rule del pref %1 %2"_s.arg(priority, name.section(u' ', 1));
+    if (change.operation == Operation::Remove) {
+        Action action = command(remove, isIt + u" || "_s + add);
+        action.check = isIt
+            + u" || { echo 'ip rule does not print exactly this rule, alone at its priority'; exit 1; }"_s;
+        return guarded(action, isFree);
+    }
+    Action action = command(add, isFree + u" || "_s + remove);
+    action.check = isFree + u" || { echo 'another rule has this priority'; exit 1; }"_s;
+    return guarded(action, u"! "_s + isFree);
+}
+
 } // namespace
 
 StepsOrMistake forLink(const Change &change, const ChangeSite & /*site*/)
@@ -152,9 +177,13 @@ StepsOrMistake forRule(const Change &change, const ChangeSite &site)
     if (change.operation == Operation::Set && change.value != kPresent) {
         return invalidValue(change, "present");
     }
-    const bool blocks = matches(change.object.name, R"(.*\b(?:DROP|REJECT|drop|reject)\b.*)");
+    const bool blocks =
+        matches(change.object.name, R"(.*\b(?:DROP|REJECT|drop|reject|prohibit|blackhole|unreachable)\b.*)");
     const bool accepts = matches(change.object.name, R"(.*\b(?:ACCEPT|accept)\b.*)");
-    return (change.object.name.startsWith(u'-') ? iptablesRule(change, site) : nftablesRule(change, site))
+    const QChar first = change.object.name.front();
+    return (first == u'-'         ? iptablesRule(change, site)
+                : first.isDigit() ? routingRule(change)
+                                  : nftablesRule(change, site))
         .transform([&](ResourceSteps steps) {
             if (change.operation == Operation::Remove ? blocks : accepts) {
                 steps.actions.first().risk = bilingual(

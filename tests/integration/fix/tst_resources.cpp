@@ -147,6 +147,8 @@ private slots:
         const QString setup =
             u"ip link add br0 type bridge && ip address add 192.0.2.1/24 dev br0 && ip link set br0 up &&"
             " ip route add 10.1.0.0/16 via 192.0.2.9 metric 7 && iptables -A INPUT -j LOG &&"
+            " ip rule add pref 90 to 10.3.0.0/16 iif br0 prohibit && ip rule add pref 92 lookup 7 &&"
+            " ip rule add pref 92 fwmark 1 lookup 7 &&"
             " iptables -A INPUT -p udp -m udp --dport 53 -m comment --comment 'no DNS; $(x)' -j DROP &&"
             " iptables -A INPUT -j ACCEPT && nft 'add table inet site; add chain inet site f;"
             " add rule inet site f udp dport 53 counter drop comment \"a b\"; add rule inet site f accept' && echo up && cat"_s;
@@ -165,7 +167,7 @@ private slots:
                 inside
                     + QStringList{
                         u"-c"_s,
-                        u"ip route | cut -d ' ' -f 1-7 | grep ^10; iptables -S INPUT; nft -s list table inet site | grep -v '[{}]'"_s});
+                        u"ip route | cut -d ' ' -f 1-7 | grep ^10; ip rule | grep ^9[01]; iptables -S INPUT; nft -s list table inet site | grep -v '[{}]'"_s});
             reader.waitForFinished(60'000);
             return reader.readAll().simplified();
         };
@@ -179,11 +181,17 @@ private slots:
             change(ObjectKind::Rule,
                    u"-A INPUT -p udp -m udp --dport 53 -m comment --comment \"no DNS; $(x)\" -j DROP"_s,
                    Operation::Remove),
+            change(ObjectKind::Rule, u"90: from all to 10.3.0.0/16 iif br0 prohibit"_s, Operation::Remove),
+            change(ObjectKind::Rule, u"91: from 10.4.0.1 lookup main"_s, Operation::Set),
             change(ObjectKind::Rule, u"inet site f udp dport 53 drop"_s, Operation::Remove),
             change(ObjectKind::Rule, u"inet site f tcp dport 1 drop"_s, Operation::Set)};
         QCOMPARE(applyAndRollBack(node, changes, state).replace(" linkdown", ""),
-                 "10.2.0.0/16 via 192.0.2.8 dev br0 -P INPUT ACCEPT -A INPUT -j LOG -A INPUT -j ACCEPT "
-                 "accept tcp dport 1 drop");
+                 "10.2.0.0/16 via 192.0.2.8 dev br0 91: from 10.4.0.1 lookup main "
+                 "-P INPUT ACCEPT -A INPUT -j LOG -A INPUT -j ACCEPT accept tcp dport 1 drop");
+        for (const Operation each : {Operation::Remove, Operation::Set}) {
+            const Plan plan = planOf(node, {change(ObjectKind::Rule, u"92: from all lookup 7"_s, each)});
+            QVERIFY(plan.refusals.value(0).detail.contains(u"priority"));
+        }
         holder.closeWriteChannel();
         holder.waitForFinished();
     }
@@ -265,6 +273,7 @@ private slots:
         row(Sysctl, "vm.swappiness", Remove, "", "no operation");
         row(Route, "10.0.0.0/8 via $(x)", Remove, "", "not a valid name");
         row(Rule, "-A INPUT --modprobe=/x -j DROP", Set, "present", "not a valid name");
+        row(Rule, "9: from all lookup 1; reboot", Set, "present", "not a valid name");
         row(Rule, "inet a b accept; flush ruleset", Set, "present", "not a valid name");
         row(ApiObject, "Deployment shop/web", Restart, "", "from a control plane node");
     }
