@@ -48,6 +48,16 @@ QString apiNodeOf(RuleEvaluator &eval, const QVector<Symptom> &symptoms)
     return best == nodes.end() ? QString() : *best;
 }
 
+QString replaceablePodAt(const FactStore &facts, const QString &address)
+{
+    kube::Objects pods = facts.objects() ? facts.objects()->all(QStringLiteral("Pod")) : kube::Objects();
+    pods.removeIf([&](const kube::Object *each) { return each->address != address || each->hasEnded(); });
+    // The owner of a static pod's mirror is its node.
+    return pods.size() == 1 && !pods.first()->owner.isNull() && pods.first()->owner.kind != u"Node"
+        ? pods.first()->ref.text()
+        : QString();
+}
+
 void addOffers(RuleEvaluator &eval, Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();
@@ -56,6 +66,7 @@ void addOffers(RuleEvaluator &eval, Diagnosis &diagnosis)
         {[&](const AssessedChange &change) { return fixesForChange(eval, change); },
          [&](const CauseVerdict &cause) { return reliesOnTenantText(facts, cause); },
          [&](const CauseVerdict &cause) { return hasObjectFromTenantText(facts, cause); },
+         [&](const QString &address) { return replaceablePodAt(facts, address); },
          [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); }});
     joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
 }

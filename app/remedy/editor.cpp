@@ -14,6 +14,8 @@
 
 #include <QRegularExpression>
 
+#include <set>
+
 namespace gordian {
 
 using namespace Qt::StringLiterals;
@@ -94,9 +96,11 @@ std::optional<Change> locatedSetting(const ObjectRef &object, const QString &act
     const QString written = object.name.section(u'=', 0, 0);
     QVector<Change> found;
     QVector<const ObjectGroup *> containers = groupsAround(node, context);
+    std::set<QString> seen; // two probes may print the same file
     containers.removeIf([&](const ObjectGroup *each) {
         return !isIn(*each, object.in)
-            || (each->kind == ObjectKind::ApiField) != (object.kind == ObjectKind::ApiField);
+            || (each->kind == ObjectKind::ApiField) != (object.kind == ObjectKind::ApiField)
+            || !seen.insert(each->in).second;
     });
     for (const ObjectGroup *group : std::as_const(containers)) {
         for (const QString &name :
@@ -129,8 +133,7 @@ std::optional<Change> locatedRule(const ObjectRef &object, const QString &node, 
     for (const ObjectGroup *group : groupsAround(node, context)) {
         for (auto each = group->values.cbegin();
              group->kind == ObjectKind::Rule && each != group->values.cend(); ++each) {
-            const QString rule =
-                each.key().startsWith(u'-') ? each.key() : QString(each.key() + u' ' + each.value());
+            const QString rule = ruleText(each.key(), each.value());
             if (rule == written || rule.endsWith(u' ' + written) || each.key() == written) {
                 found << Change{node, {ObjectKind::Rule, rule, group->owner}, Operation::Remove};
             }
@@ -187,6 +190,11 @@ std::optional<Change> located(const ObjectRef &object, const QString &actual, co
     case ObjectKind::ApiObject:
         return locatedApiObject(object.name, context);
     case ObjectKind::Route:
+        // A routing rule is followed by the route that it selects.
+        if (object.name.startsWith(u"rule ")) {
+            return locatedRule({ObjectKind::Rule, object.name.section(u';', 0, 0).section(u' ', 1), {}}, node,
+                               context);
+        }
         return object.in.startsWith(u"pod ")
             ? std::nullopt
             : std::optional(Change{node, {object.kind, object.name, {}}, Operation::Remove});
@@ -321,6 +329,9 @@ ChangeEditor editorFor(const Change &draft, const RemedyContext &context)
     }
     addEarlierValues(editor, context);
     const auto object = apiNameOf(draft.container());
+    if (kind == ObjectKind::ApiObject && draft.operation == Operation::Restart) {
+        add(draft, Operation::Restart, ValueSource::Rule);
+    }
     add(object ? Change{{}, {ObjectKind::ApiObject, object->shown(), {}}} : draft, Operation::Regenerate,
         ValueSource::Default);
     return editor;

@@ -56,6 +56,7 @@ private:
     bool mayChangeUnasked(const Change &change) const;
     Changed differencesOf(const CauseVerdict &cause) const;
     std::optional<Change> draftFor(const CauseVerdict &cause, const Changed &differences) const;
+    std::optional<Change> replacementOfPod(const ObjectRef &object) const;
     std::optional<Change> knownChange(const CauseVerdict &cause, Change draft) const;
     QVector<Fix> fixesOf(const Change &change) const;
     QVector<Fix> fixesAskingForValue(const ChangeEditor &editor) const;
@@ -102,6 +103,9 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
 {
     // A tenant must not choose what the operator is invited to change.
     const ObjectRef own = m_evidence.hasUntrustedObject(cause) ? ObjectRef() : cause.fault.object;
+    if (auto replacement = replacementOfPod(own)) {
+        return replacement;
+    }
     QVector<ObjectRef> objects = QList{own} + mapped(differences, &AssessedChange::object);
     for (const FailureGroup &group :
          m_diagnosis.workloads ? m_diagnosis.workloads->groups : QVector<FailureGroup>()) {
@@ -126,6 +130,18 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
         }
     }
     return std::nullopt;
+}
+
+/// The links, routes and rules inside a pod go away with it.
+std::optional<Change> OfferChooser::replacementOfPod(const ObjectRef &object) const
+{
+    const QString place = object.in.isEmpty() ? object.name : object.in;
+    const QString pod =
+        place.startsWith(u"pod ") ? m_evidence.replaceablePodAt(place.section(u' ', 1, 1)) : QString();
+    return locatedObject({ObjectKind::ApiObject, pod, {}}, {}, {}, m_context).transform([](Change draft) {
+        draft.operation = Operation::Restart;
+        return draft;
+    });
 }
 
 /// What the cause itself says that the value should be.

@@ -16,6 +16,9 @@ struct OfferEvidence {
     std::function<bool(const CauseVerdict &)> isUntrusted;
     /// Whether even the name of its object may.
     std::function<bool(const CauseVerdict &)> hasUntrustedObject;
+    /// The pod with this address, as "Pod shop/web-1", if there is only one and a controller would replace
+    /// it.
+    std::function<QString(const QString &address)> replaceablePodAt;
     /// Whether the node, or for an empty ID the API, was read by Gordian itself.
     std::function<bool(const QString &node)> isQueried;
 };

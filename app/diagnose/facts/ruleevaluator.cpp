@@ -45,8 +45,8 @@ bool hasObjectFromTenantText(const FactStore &facts, const CauseVerdict &cause)
     const ObjectRef &object = cause.fault.object;
     return reliesOnTenantText(facts, cause)
         && std::ranges::none_of(cause.proof + cause.supports, [&](const Evidence &each) {
-               const QString text = each.lines.join(u' ');
-               return !facts.isTenantText(each.source) && text.simplified().split(u' ').contains(object.name)
+               const QString text = u' ' + each.lines.join(u' ') + u' ';
+               return !facts.isTenantText(each.source) && text.contains(u' ' + object.name + u' ')
                    && (text.contains(object.in) || each.source.section.contains(object.in));
            });
 }
