@@ -40,11 +40,14 @@ def evidence_names_objects(report):
     return [names_object(each) for each in with_evidence(report) if each["confidence"] == "confirmed"]
 
 
-def offers_fix(report):
-    """What the first cause offers. None unless it is a live case with a stated cause."""
-    first = next(iter(report["causes"]), {})
-    offer = "fix offered" if "fix" in first else "editor" if "editor" in first else "manual steps"
-    return offer if is_live(report) and first.get("confidence", "possible") != "possible" else None
+def offer_of(cause):
+    return "fix offered" if "fix" in cause else "editor" if "editor" in cause else "manual steps"
+
+
+def offers(report):
+    """What each stated cause of a live case offers, in the order of the report."""
+    first_nodes = with_evidence(report)
+    return [offer_of(each) for each in report["causes"] if any(each is first for first in first_nodes)]
 
 
 def defects(report):

@@ -65,7 +65,7 @@ class Score:
     statements: list
     headline: str
     defects: list = ()    # see form.py
-    offers_fix: str = None
+    offers: list = ()           # for each stated cause
     names_objects: list = ()    # for each confirmed cause
 
     def wrong_confirmed(self):
@@ -122,4 +122,4 @@ def score(report, truths):
         outcome = "wrong"
     else:
         outcome = "healthy" if report["headline"]["situation"] in (*ALL_CLEAR, "not-recognized", "inconclusive") else "false alarm"
-    return Score(outcome, statements, report["verdict"], list(form.defects(report)), form.offers_fix(report), form.evidence_names_objects(report))
+    return Score(outcome, statements, report["verdict"], list(form.defects(report)), form.offers(report), form.evidence_names_objects(report))
