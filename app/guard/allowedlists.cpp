@@ -202,7 +202,10 @@ void AllowedLists::takeScalar(size_t column)
     static const BytePattern endInFlow(R"([ \t]*([],}]|$))");
     static const BytePattern endInBlock(R"([ \t]+(#|$))");
     const char first = m_unread.front();
-    if (m_key == Key::Env && field.fits(m_unread)) {
+    // A map is no command line. Its keys stay, as those of env do, so that the file can still be parsed.
+    const bool isMap = m_key == Key::Args && m_nesting == 0 && !m_hasItems;
+    if ((m_key == Key::Env || isMap) && field.fits(m_unread)) {
+        m_key = Key::Env;
         m_field = name.find(copy(field.find(m_unread).size()));
         m_hasReference = m_hasReference || m_field.ends_with("Ref");
         m_ownerColumn = column;

@@ -103,7 +103,8 @@ function listToken(n, c) {
         ownerColumn = n
         field = ""
         sends[++entry] = 0
-    } else if (listKey == "env" && match(unread, /^(["\047][A-Za-z0-9_.-]+["\047][ \t]*:|[A-Za-z0-9_.-]+[ \t]*:([ \t]|$))/)) {
+    } else if ((listKey == "env" || listKey == "args" && !nesting && !hasItems) && match(unread, /^(["\047][A-Za-z0-9_.-]+["\047][ \t]*:|[A-Za-z0-9_.-]+[ \t]*:([ \t]|$))/)) {
+        listKey = "env"
         field = copy(RLENGTH)
         gsub(/["\047: \t]/, "", field)
         if (field ~ /Ref$/) hasReference = 1
