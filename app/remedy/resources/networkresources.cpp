@@ -48,21 +48,25 @@ StepsOrMistake iptablesRule(const Change &change, const ChangeSite &site)
     }
     const QString functions = script("iptables", site)
         + u"program=%1 table=%2 chain=%3 line=%4\n"_s.arg(program, table, words.at(1), shellQuoted(line));
-    const QString rule = shellLine(words.mid(2));
-    const QString exists = u"rules -C \"$chain\" %1 2>/dev/null"_s.arg(rule);
-    const QString remove = u"rules -D \"$chain\" "_s + rule;
+    // What changes the node is a plain command, which an operator can read and copy.
+    const auto call = [&](const char *verb, const QString &position = {}) {
+        return u"%1 -w -t %2 %3 %4 %5%6"_s.arg(program, table, QLatin1String(verb), words.at(1), position,
+                                               shellLine(words.mid(2)));
+    };
+    const QString exists = call("-C") + u" 2>/dev/null"_s;
     if (change.operation == Operation::Remove) {
-        Action action =
-            command(functions + remove, functions + u"%1 || add_at \"$WAS\" %2"_s.arg(exists, rule));
+        Action action = command(call("-D"), exists + u" || "_s + call("-I", u"\"$WAS\" "_s));
         action.check = functions + u"is_there_once"_s;
         action.was = functions + u"position_now"_s;
-        return guarded(action, functions + u"rules -S \"$chain\" >/dev/null && ! "_s + exists);
+        return guarded(action,
+                       u"%1 -w -t %2 -S %3 >/dev/null && ! %4"_s.arg(program, table, words.at(1), exists));
     }
-    Action action = command(functions + u"add_at \"${TARGETS#*=}\" "_s + rule,
-                            functions + u"! %1 || %2"_s.arg(exists, remove));
-    action.check = functions + u"! %1 || { echo 'the rule exists already'; exit 1; }"_s.arg(exists);
+    Action action = command(u"if [ \"${TARGETS#*=}\" = last ]; then %1; else %2; fi"_s.arg(
+                                call("-A"), call("-I", u"\"${TARGETS#*=}\" "_s)),
+                            u"! %1 || %2"_s.arg(exists, call("-D")));
+    action.check = u"! %1 || { echo 'the rule exists already'; exit 1; }"_s.arg(exists);
     action.targets = functions + u"position_for_new"_s;
-    return guarded(action, functions + exists);
+    return guarded(action, exists);
 }
 
 /// "FAMILY TABLE CHAIN RULE". nft reads its arguments as a script, so nothing may end the statement.

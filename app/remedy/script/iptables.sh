@@ -30,9 +30,3 @@ position_for_new() {
             else { print "a chain that may enforce policies follows the rule that drops"; exit 1 }
         }'
 }
-
-add_at() {
-    position=$1
-    shift
-    if [ "$position" = last ]; then rules -A "$chain" "$@"; else rules -I "$chain" "$position" "$@"; fi
-}
