@@ -93,12 +93,17 @@ FixGoal goalOfFix(const Fix &fix, const QString &cause, const QStringList &clear
         const Finding *finding = findBy(before.findings, key, findingKey);
         goal.awaited.append({key, finding ? finding->says : LocalizedText()});
     }
+    const bool awaitsAll = clears.isEmpty() && fix.reverts.isEmpty() && fix.trial != Trial::None;
+    // A failing workload is only a warning, and with nothing to await, any change would seem to have helped.
+    const bool awaitsWarnings = fix.trial == Trial::MustHelp
+        && !findBy(before.causes, cause, &CauseVerdict::id)
+        && !findBy(before.findings, Health::Failed, &Finding::health);
     for (const Finding &finding : before.findings) {
         if (finding.health == Health::Failed) {
             goal.failures << findingKey(finding);
-            if (clears.isEmpty() && fix.reverts.isEmpty() && fix.trial != Trial::None) {
-                goal.awaited.append({findingKey(finding), finding.says});
-            }
+        }
+        if (awaitsAll && finding.health == (awaitsWarnings ? Health::Degraded : Health::Failed)) {
+            goal.awaited.append({findingKey(finding), finding.says});
         }
     }
     goal.errors = errorsOf(causesBehind(goal.awaited, before));

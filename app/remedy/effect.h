@@ -26,7 +26,8 @@ struct FixGoal {
     QVector<Change> changes;
 };
 
-/// Without `clears`, a fix that is on trial awaits all failures.
+/// Without `clears`, a fix that is on trial awaits all failures. One that must help, and has neither a
+/// failure nor a cause to end, awaits the warnings.
 FixGoal goalOfFix(const Fix &fix, const QString &cause, const QStringList &clears, const Diagnosis &before);
 
 enum class FixOutcome {

@@ -136,8 +136,8 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
 std::optional<Change> OfferChooser::replacementOfPod(const ObjectRef &object) const
 {
     const QString place = object.in.isEmpty() ? object.name : object.in;
-    const QString pod =
-        place.startsWith(u"pod ") ? m_evidence.replaceablePodAt(place.section(u' ', 1, 1)) : QString();
+    const QString address = place.startsWith(u"pod ") ? place.section(u' ', 1, 1) : QString();
+    const QString pod = address.isEmpty() ? QString() : m_evidence.replaceablePodAt(address);
     return locatedObject({ObjectKind::ApiObject, pod, {}}, {}, {}, m_context).transform([](Change draft) {
         draft.operation = Operation::Restart;
         return draft;

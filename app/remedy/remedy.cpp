@@ -91,9 +91,12 @@ const CauseVerdict *causeAbout(const QVector<Change> &changes, const Diagnosis &
     return findIf(diagnosis.causes, [&](const CauseVerdict &cause) {
         return isStatedCause(cause) && cause.editor && std::ranges::any_of(changes, [&](const Change &each) {
                    const Change &draft = cause.editor->draft;
-                   return draft.node == each.node && draft.container() == each.container()
+                   const bool isSame = draft.container() == each.container()
                        && (draft.object.name == each.object.name || draft.object.kind == ObjectKind::File
                            || each.object.kind == ObjectKind::File);
+                   const bool isNamedByIt =
+                       draft.current.startsWith(u'/') && draft.current == each.container();
+                   return draft.node == each.node && (isSame || isNamedByIt);
                });
     });
 }

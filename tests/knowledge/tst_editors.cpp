@@ -59,6 +59,23 @@ QByteArray runningPod(const QByteArray &name, const QByteArray &owner)
           "status: 'True'}]}}\n";
 }
 
+QByteArray unplaced(const QByteArray &why)
+{
+    return "=== probe workloads.objects exit 0\n2026-11-23T14:12:00Z Pod shop/web-1 unplaced \"" + why
+        + "\"\n";
+}
+
+QByteArray refusedByProfile()
+{
+    const QByteArray manifest =
+        "=== section /etc/kubernetes/manifests/kube-scheduler.yaml\napiVersion: v1\nkind: Pod\n"
+        "metadata:\n  name: kube-scheduler\nspec:\n  containers:\n  - command:\n    - kube-scheduler\n"
+        "    - --config=/etc/kubernetes/profile.yaml\n    name: kube-scheduler\n  hostNetwork: true\n";
+    return "=== probe scheduler.manifest exit 0\n" + manifest + "=== probe static-pods.manifests exit 0\n"
+        + manifest
+        + unplaced("0/1 nodes are available: 1 node(s) didn't match scheduler-enforced node affinity.");
+}
+
 /// The node of `second` becomes cp2, with its own address and another port in the API server's manifest. Each
 /// replacement keeps the length, and so the sections.
 Case pairOf(const QString &first, const QString &second)
@@ -145,21 +162,11 @@ private slots:
             inPod + runningPod("web-1", "ReplicaSet") + runningPod("web-2", "ReplicaSet"),
             "route-inside-pod-wrong", {});
 
-        const QByteArray unplaced =
-            "=== probe workloads.objects exit 0\n2026-11-23T14:12:00Z Pod shop/web-1 unplaced ";
-        row("named only by a tenant",
-            unplaced + "\"Scheduling is blocked due to non-empty scheduling gates\"\n",
+        row("named only by a tenant", unplaced("Scheduling is blocked due to non-empty scheduling gates"),
             "derived.workloads.pod-gated", {});
 
-        const QByteArray manifest =
-            "=== section /etc/kubernetes/manifests/kube-scheduler.yaml\napiVersion: v1\nkind: Pod\n"
-            "metadata:\n  name: kube-scheduler\nspec:\n  containers:\n  - command:\n    - kube-scheduler\n"
-            "    - --config=/etc/kubernetes/profile.yaml\n    name: kube-scheduler\n  hostNetwork: true\n";
         const QString flag = u" --config /etc/kubernetes/manifests/kube-scheduler.yaml"_s;
-        row("shown by the node, and blamed by a tenant",
-            "=== probe scheduler.manifest exit 0\n" + manifest + "=== probe static-pods.manifests exit 0\n"
-                + manifest + unplaced
-                + "\"0/1 nodes are available: 1 node(s) didn't match scheduler-enforced node affinity.\"\n",
+        row("shown by the node, and blamed by a tenant", refusedByProfile(),
             "derived.workloads.scheduler-profile", u"set"_s + flag, {u"regenerate"_s + flag});
     }
 
@@ -174,6 +181,19 @@ private slots:
         QVERIFY(found->fixes.isEmpty());
         QTEST(found->editor ? textOf(found->editor->draft) : QString(), "draft");
         QTEST(mapped(found->editor.value_or(ChangeEditor()).candidates, textOf), "candidates");
+    }
+
+    void aChangeOfTheFileThatAFlagNamesIsAboutItsCause()
+    {
+        const Case cluster = controlPlaneWith(refusedByProfile());
+        const Diagnosis diagnosis = diagnosisOf(cluster);
+        const auto causeOfChangeIn = [&](const QString &file) {
+            const Change change{u"cp1"_s, {ObjectKind::Setting, u"profiles"_s, file}, Operation::Remove};
+            return Remedies(cluster, diagnosis, m_plugins.knowledge()).remedyFor({change}).value().cause.id;
+        };
+        QCOMPARE(causeOfChangeIn(u"/etc/kubernetes/profile.yaml"_s),
+                 u"derived.workloads.scheduler-profile"_s);
+        QCOMPARE(causeOfChangeIn(u"/etc/kubernetes/other.yaml"_s), u"change"_s);
     }
 
     void aFileThatTwoProbesPrintHasOneEditor()

@@ -99,6 +99,27 @@ private slots:
         QCOMPARE(outcomeOf(diagnosisWith(m_down), diagnosisWith(m_up)), FixOutcome::Resolved);
     }
 
+    void withoutAFailureTheWarningsAreAwaited()
+    {
+        const Diagnosis warned = diagnosisWith({{u"down"_s, Health::Degraded}});
+        QCOMPARE(outcomeOf(warned, warned), FixOutcome::NoEffect);
+        QCOMPARE(outcomeOf(warned, diagnosisWith(m_up)), FixOutcome::Resolved);
+    }
+
+    void endingACauseIsEnoughBesideAWarning()
+    {
+        Diagnosis before = diagnosisWith({{u"other"_s, Health::Degraded}}, u"bad value"_s);
+        before.causes.first().explains.clear();
+        QCOMPARE(outcomeOf(before, diagnosisWith({{u"other"_s, Health::Degraded}})), FixOutcome::Resolved);
+    }
+
+    void aPassingWarningIsNoHelpWithAFailure()
+    {
+        QCOMPARE(outcomeOf(diagnosisWith({{u"down"_s, Health::Failed}, {u"other"_s, Health::Degraded}}),
+                           diagnosisWith(m_down)),
+                 FixOutcome::NoEffect);
+    }
+
     void onlyTheOperatorsOwnChangeStaysWithoutAnEffect()
     {
         QVERIFY(passes(Trial::MustHelp, FixOutcome::Progress));
