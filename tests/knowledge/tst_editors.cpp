@@ -11,7 +11,6 @@
 #include "support/diagnosistext.h"
 #include "support/sourcetree.h"
 
-#include <QTemporaryFile>
 #include <QTest>
 
 namespace tst_editors {
@@ -31,13 +30,8 @@ Case fixture(const QString &path)
 
 Case controlPlaneWith(const QByteArray &probes)
 {
-    QTemporaryFile file;
-    if (!file.open()
-        || file.write("=== base control-plane\n=== collected 2026-11-23T14:13:30Z\n" + probes) < 0
-        || !file.flush()) {
-        qFatal("cannot write a fixture");
-    }
-    return test::readCaseFixture(file.fileName()).value();
+    return test::parseCaseFixture("=== base control-plane\n=== collected 2026-11-23T14:13:30Z\n" + probes)
+        .value();
 }
 
 QString textOf(const Change &change)

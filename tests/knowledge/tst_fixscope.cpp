@@ -122,18 +122,12 @@ QStringList filesOf(const Fix &fix)
 
 CauseVerdict TestFixScope::verdictOn(const QString &fixture, const QString &more) const
 {
-    const QTemporaryDir directory;
-    QFile file(directory.filePath(u"a.case"_s));
-    if (!file.open(QIODevice::WriteOnly)) {
-        qFatal("cannot write the fixture");
-    }
     static const QRegularExpression collected(u"=== collected .*"_s);
     QFile base(causeDirectory(fixture.section(u'/', 0, 0)) + u'/' + fixture.section(u'/', 1));
     const QString text = QString::fromUtf8(base.open(QIODevice::ReadOnly) ? base.readAll() : QByteArray());
-    file.write(u"=== base %1\n%2\n%3\n"_s.arg(fixture, collected.match(text).captured(), more).toUtf8());
-    file.close();
+    const QString extended = u"=== base %1\n%2\n%3\n"_s.arg(fixture, collected.match(text).captured(), more);
     const Diagnosis diagnosis = DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers())
-                                    .diagnose(readCaseFixture(file.fileName()).value());
+                                    .diagnose(parseCaseFixture(extended.toUtf8()).value());
     const CauseVerdict *cause = findBy(diagnosis.causes, fixture.section(u'/', 0, 0), &CauseVerdict::id);
     if (!cause) {
         qFatal("the cause was not found");

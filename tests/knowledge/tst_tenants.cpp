@@ -9,7 +9,6 @@
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 
-#include <QTemporaryFile>
 #include <QTest>
 
 namespace tst_tenants {
@@ -61,12 +60,8 @@ class TestTenants : public QObject {
 
     Diagnosis diagnose(const QByteArray &probes) const
     {
-        QTemporaryFile file;
-        if (!file.open() || file.write(kNode + probes) < 0 || !file.flush()) {
-            qFatal("cannot write a fixture");
-        }
         return DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers())
-            .diagnose(test::readCaseFixture(file.fileName()).value());
+            .diagnose(test::parseCaseFixture(kNode + probes).value());
     }
 
 private slots:

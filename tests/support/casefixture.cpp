@@ -342,6 +342,11 @@ Result<Case> readCaseFixture(const QString &path)
     return FixtureReader(path, 0).read();
 }
 
+Result<Case> parseCaseFixture(const QByteArray &text)
+{
+    return FixtureReader(QStringLiteral("text"), 0).read(text, 0);
+}
+
 Result<QVector<CheckFixture>> readCheckFixtures(const QString &path)
 {
     static const QByteArray opening = QByteArrayLiteral("=== case ");

@@ -25,6 +25,8 @@ QByteArray storedManifests(const QByteArray &yaml, kube::Purpose purpose);
 
 /// The error names the invalid line.
 Result<Case> readCaseFixture(const QString &path);
+/// The same for the text of a fixture.
+Result<Case> parseCaseFixture(const QByteArray &text);
 
 /// One case from a check's file, with the expected result.
 struct CheckFixture {

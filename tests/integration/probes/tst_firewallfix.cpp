@@ -12,7 +12,6 @@
 
 #include <QProcess>
 #include <QStandardPaths>
-#include <QTemporaryFile>
 #include <QTest>
 
 namespace tst_firewallfix {
@@ -119,16 +118,10 @@ void TestFirewallFix::initTestCase()
 Fix TestFirewallFix::fixFor(Node &node, const QString &more) const
 {
     const QString rules = node.run(u"(%1\n)"_s.arg(m_plugins.knowledge().probe(u"firewall.rules"_s)->run));
-    QTemporaryFile file;
-    if (!file.open()) {
-        qFatal("cannot write the case");
-    }
-    file.write(
-        QString(kCluster.arg(rules.contains(u":ufw-user-input") ? u"active"_s : u"inactive"_s) + rules + more)
-            .toUtf8());
-    file.close();
+    const QString text =
+        kCluster.arg(rules.contains(u":ufw-user-input") ? u"active"_s : u"inactive"_s) + rules + more;
     const Diagnosis diagnosis = DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers())
-                                    .diagnose(test::readCaseFixture(file.fileName()).value());
+                                    .diagnose(test::parseCaseFixture(text.toUtf8()).value());
     for (const CauseVerdict &cause : diagnosis.causes) {
         if (cause.fixes.value(0).id.startsWith(u"allow-cluster-traffic")) {
             return cause.fixes.first();
