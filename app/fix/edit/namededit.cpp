@@ -8,6 +8,8 @@
 #include "state/configfile.h"
 #include "state/revertedtext.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace gordian {
@@ -17,6 +19,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 using Kind = TextChange::Kind;
+
+constexpr int kMaxOccurrences = 300; // of a key, each of which costs a parse
 
 QVector<FileSetting> settingsIn(TextFormat format, const QByteArray &text)
 {
@@ -33,7 +37,6 @@ QStringList sortedValues(const QVector<FileSetting> &settings)
 /// Knows no syntax: it tries each occurrence of the key, and parses the result.
 Result<QByteArray> withKeyRenamed(const QByteArray &before, TextFormat format, const TextChange &change)
 {
-    constexpr int kMaxOccurrences = 300;
     const QString name = change.path.value(0);
     // A key can have dots, as memory.available does.
     const QByteArray key = name.section(u'.', -1 - change.to.count('.')).section(u' ', -1).toUtf8();
@@ -60,6 +63,28 @@ Result<QByteArray> withKeyRenamed(const QByteArray &before, TextFormat format, c
     }
     return cannotChange("%1 cannot be renamed by itself", "%1 нельзя переименовать, не затронув остальное",
                         name);
+}
+
+/// For a file that only the value of the setting `name` makes invalid, as treu does in JSON: the text with a
+/// number in its place.
+std::optional<QByteArray> withValueMended(const QByteArray &before, TextFormat format, const QString &name)
+{
+    const QByteArray number = "918273645";
+    const QRegularExpression setting(
+        uR"(%1["']?[ \t]*[:=][ \t]*\K[^,{}\[\]#\r\n]*?(?=[ \t]*(?:[,}\]#\r\n]|\z)))"_s.arg(
+            QRegularExpression::escape(name.section(u'.', -1))));
+    const QString text = QString::fromLatin1(before); // so that an offset counts bytes
+    int tried = 0;
+    for (auto each = setting.globalMatch(text); each.hasNext() && tried < kMaxOccurrences; ++tried) {
+        const QRegularExpressionMatch value = each.next();
+        QByteArray after = QByteArray(before).replace(value.capturedStart(), value.capturedLength(), number);
+        const QVector<FileSetting> now = settingsIn(format, after);
+        if (const FileSetting *found = findBy(now, name, &FileSetting::name);
+            found && found->value.toLatin1() == number) {
+            return after;
+        }
+    }
+    return std::nullopt;
 }
 
 Result<QByteArray> withTextReplaced(const QByteArray &before, const TextChange &change)
@@ -97,6 +122,11 @@ Result<QByteArray> unchecked(const QByteArray &before, TextFormat format, const 
         break;
     }
     if (!settingsOfText(format, before)) {
+        if (const auto mended = change.kind == Kind::SetSetting
+                ? withValueMended(before, format, change.path.value(0))
+                : std::nullopt) {
+            return unchecked(*mended, format, change);
+        }
         return cannotChange(
             "the file cannot be parsed, so %1 cannot be found; replace the damaged text instead",
             "файл не разбирается, поэтому %1 не найти; замените повреждённый текст", change.path.value(0));

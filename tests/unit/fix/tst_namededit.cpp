@@ -301,6 +301,29 @@ private slots:
         QVERIFY2(after.contains(part), after.constData());
     }
 
+    void aValueThatBreaksTheSyntaxCanBeSet_data() { addFiles(); }
+    void aValueThatBreaksTheSyntaxCanBeSet()
+    {
+        QFETCH(const QByteArray, path);
+        QFETCH(const QByteArray, text);
+        const TextFormat format = formatOfFile(QString::fromUtf8(path), text);
+        for (const FileSetting &each : settingsOfText(format, text).value().all) {
+            QByteArrayList lines = text.split('\n');
+            lines[each.line - 1].replace(each.value.toUtf8(), '@' + each.value.toUtf8());
+            const bool isWord = each.value.contains(QRegularExpression(u"^\\w+$"_s));
+            if (isWord && text.split('\n').at(each.line - 1).count(each.value.toUtf8()) == 1
+                && !settingsOfText(format, lines.join('\n')) && !namesOthers(each.name)) {
+                const auto after = changed(lines.join('\n'), path, Kind::SetSetting, each.name, each.value);
+                QCOMPARE(valuesOf(shown(after), path), valuesOf(text, path));
+            }
+        }
+        QCOMPARE(shown(changed(R"({"a": {"on": treu}, "b": {"on": 1}})", "a.json", Kind::SetSetting,
+                               u"a.on"_s, u"true"_s)),
+                 R"({"a": {"on": true}, "b": {"on": 1}})");
+        QVERIFY(!changed(R"({"a": {"on": treu}, "b": {"on": 1}})", "a.json", Kind::SetSetting, u"b.on"_s,
+                         u"2"_s));
+    }
+
     void aValueCannotAddASetting_data() { addFiles(); }
     void aValueCannotAddASetting()
     {
