@@ -105,7 +105,9 @@ class Trial:
     def roll_back(self, gordian: Gordian, runs: list[FixRun], broken: State) -> str:
         if not runs:
             return "none"
-        left = self.site.left_over(broken) if all(map(gordian.roll_back, runs)) else ["it failed"]
+        # The mutation comes back with its full effect, which may not have shown before the fix.
+        is_undone = all(gordian.roll_back(each, may_stop_services=True) for each in runs)
+        left = self.site.left_over(broken) if is_undone else ["it failed"]
         self.note("\n".join(["after the rollback:", *left]) if left else "the rollback is exact")
         self.is_as_injected = not left
         return left[0][:200] if left else "exact"

@@ -126,6 +126,9 @@ class Gordian:
     def fix_runs(self):
         return fix_runs_in(self.run("fix", "status")[1])
 
-    def roll_back(self, fix_run):
+    def roll_back(self, fix_run, may_stop_services=False):
         """Gordian has already rolled back a fix that failed."""
-        return fix_run.state == ROLLED_BACK or self.run("fix", "rollback", fix_run.id, *self.connection, "--quiet")[0] == 0
+        if fix_run.state == ROLLED_BACK:
+            return True
+        code, output = self.run("fix", "rollback", fix_run.id, *self.connection, "--quiet")
+        return code == 0 or (may_stop_services and "The changes were undone, but these services" in output)
