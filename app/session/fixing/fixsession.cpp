@@ -11,11 +11,10 @@ namespace gordian {
 
 using namespace std::chrono_literals;
 
-FixSession::FixSession(Investigation &investigation, FixRunner &runner, Scope scope, QObject *parent)
+FixSession::FixSession(Investigation &investigation, FixRunner &runner, QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
-      m_runner(runner),
-      m_scope(scope)
+      m_runner(runner)
 {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &FixSession::diagnosisRequested);
@@ -62,8 +61,7 @@ int FixSession::secondsLeft() const
 void FixSession::start(const FixRunResult &end)
 {
     constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
-    if (!m_plan || end.state != FixRunState::Applied || m_plan->isRecovery()
-        || (m_scope == Scope::Trials && trialOf(m_plan->fix) == Trial::None)) {
+    if (!m_plan || end.state != FixRunState::Applied || m_plan->isRecovery()) {
         stop();
         return;
     }

@@ -18,10 +18,7 @@ class FixSession : public QObject {
     Q_OBJECT
 
 public:
-    /// The window goes on watching a node until it is healthy, so it leaves the other fixes to NodeWatch.
-    enum class Scope { AllFixes, Trials };
-
-    FixSession(Investigation &investigation, FixRunner &runner, Scope scope, QObject *parent = nullptr);
+    FixSession(Investigation &investigation, FixRunner &runner, QObject *parent = nullptr);
 
     /// Errors: those of FixRunner::apply().
     Result<void> apply(const Plan &plan, const QString &hash);
@@ -46,7 +43,6 @@ private:
 
     Investigation &m_investigation;
     FixRunner &m_runner;
-    Scope m_scope;
     std::optional<Plan> m_plan;
     FixGoal m_goal;
     std::optional<QDeadlineTimer> m_deadline;

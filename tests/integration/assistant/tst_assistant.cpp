@@ -346,7 +346,7 @@ private slots:
         const ProposalStore store(m_home.filePath(u"refusals"_s));
         const Case &current = m_session->currentCase();
         FixRunner runner(*m_session, m_home.filePath(u"refusals"_s));
-        FixSession session(*m_session, runner, FixSession::Scope::AllFixes);
+        FixSession session(*m_session, runner);
         const ProposalRecorder recorder(store, runner, session);
         const Proposal proposal = store.add({}, {sysctlChange(1)}, current).value();
         Plan plan;

@@ -21,7 +21,7 @@ FixRunPresenter::FixRunPresenter(FixRunner &fixRunner, Investigation &investigat
       m_investigation(investigation),
       m_language(language),
       m_log(fixRunner, language),
-      m_session(investigation, fixRunner, FixSession::Scope::Trials),
+      m_session(investigation, fixRunner),
       m_proposals(ProposalStore(), fixRunner, m_session)
 {
     connect(&m_session, &FixSession::diagnosisRequested, this, &FixRunPresenter::clusterChanged);
@@ -96,7 +96,7 @@ void FixRunPresenter::enter(Phase phase)
         m_session.stop(); // the user has taken over
     }
     m_now.phase = phase;
-    m_now.isOnTrial = m_session.isJudging();
+    m_now.isOnTrial = m_session.isJudging() && trialOf(m_now.plan.fix) != Trial::None;
     m_now.isPastRollback =
         m_now.plan.isRecovery() && m_fixRunner.knownRun(m_now.plan.id).value_or(FixRun()).isPastRollback();
     emit changed();
@@ -386,6 +386,9 @@ void FixRunPresenter::onJudged(const FixEffect &effect, bool isKept)
     if (isKept || !known) {
         m_now.outcome = isKept ? std::optional(effect.outcome) : std::nullopt;
         enter(m_now.phase);
+        if (isKept && trialOf(m_now.plan.fix) == Trial::None) {
+            emit applied(currentNodeId(), goalOf(m_now.plan, m_investigation.diagnosis()));
+        }
         return;
     }
     m_cause = {};

@@ -101,7 +101,7 @@ signals:
     void changed();
     void actionChanged(int action);
     void unfinishedChanged();
-    /// Right before rediagnoseRequested().
+    /// A fix that is not on trial has been judged, or a recovery has ended. Its warnings may take longer.
     void applied(const QString &node, const gordian::WatchGoal &goal);
     /// The node was changed: the displayed data is stale.
     void rediagnoseRequested(const QString &node);

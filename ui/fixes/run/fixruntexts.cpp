@@ -317,7 +317,7 @@ Health FixRunTexts::tone() const
         return Health::Failed;
     }
     // After a rollback it is broken again.
-    const bool isResolved = trialOf(m_now.plan.fix) == Trial::None || m_now.outcome == FixOutcome::Resolved;
+    const bool isResolved = m_now.outcome ? m_now.outcome == FixOutcome::Resolved : !m_now.lacksOutcome();
     return m_now.end.state == FixRunState::Applied && isResolved ? Health::Healthy : Health::Degraded;
 }
 
