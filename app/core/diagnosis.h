@@ -79,6 +79,10 @@ struct CauseVerdict {
     bool isOfferRefused = false; ///< its plan cannot be applied now, so it is not presented as the next step
     QStringList changes = {}; ///< IDs of the changes behind it, the most telling one first
     std::optional<ChangeEditor> editor = {}; ///< its object, if that can be changed
+    KnownRepair repair = {}; ///< app/remedy makes one of `fixes` from it
+
+    /// Whether the packs or the objects say how to repair it. Known before the offers are chosen.
+    bool hasRepair() const { return !fixes.isEmpty() || !repair.changes.isEmpty(); }
 
     /// The ID of the fix or recovery that is the next step; empty if there is none.
     QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }

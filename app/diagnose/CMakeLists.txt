@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 gordian_add_module(diagnose
-    SOURCES combinedfix.cpp coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
-            nextprobes.cpp preflight.cpp rejectedsetting.cpp repeatedlines.cpp facts/firewallfacts.cpp textrenderer.cpp
-            timeline.cpp vertices.cpp
+    SOURCES coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
+            nextprobes.cpp preflight.cpp rejectedsetting.cpp repairs.cpp repeatedlines.cpp facts/firewallfacts.cpp
+            textrenderer.cpp timeline.cpp vertices.cpp
             facts/comparison.cpp facts/evaluator.cpp facts/evidenceset.cpp facts/factstore.cpp facts/outputstatus.cpp
             facts/parserwatchdog.cpp facts/patternfacts.cpp facts/peervalues.cpp facts/podstates.cpp facts/nodeplaces.cpp
             facts/provenance.cpp facts/reader.cpp facts/ruleevaluator.cpp facts/version.cpp

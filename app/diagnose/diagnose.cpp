@@ -5,7 +5,6 @@
 
 #include "core/lists.h"
 #include "core/toolprobe.h"
-#include "diagnose/combinedfix.h"
 #include "diagnose/coverage.h"
 #include "diagnose/fixes.h"
 #include "diagnose/grading/grading.h"
@@ -58,17 +57,21 @@ QString replaceablePodAt(const FactStore &facts, const QString &address)
         : QString();
 }
 
-void addOffers(RuleEvaluator &eval, Diagnosis &diagnosis)
+void addOffers(RuleEvaluator &eval, const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();
+    QStringList outages;
+    for (const Symptom &each : symptoms) {
+        outages += each.isDown() ? QStringList{each.id()} : QStringList();
+    }
     chooseOffers(
         diagnosis, RemedyContext::of(facts.investigated(), diagnosis, facts.knowledge()),
         {[&](const AssessedChange &change) { return fixesForChange(eval, change); },
          [&](const CauseVerdict &cause) { return reliesOnTenantText(facts, cause); },
          [&](const CauseVerdict &cause) { return hasObjectFromTenantText(facts, cause); },
          [&](const QString &address) { return replaceablePodAt(facts, address); },
-         [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); }});
-    joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
+         [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); },
+         [&](const QString &node) { return servesApi(eval, node); }, outages});
 }
 
 /// Returns the undecided items, without the candidates.
@@ -98,7 +101,7 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     diagnosis.state =
         std::make_shared<ClusterState>(addChangeCauses(eval, catalog, impact, symptoms, diagnosis));
     diagnosis.apiNode = apiNodeOf(eval, symptoms);
-    addOffers(eval, diagnosis);
+    addOffers(eval, symptoms, diagnosis);
     for (CauseVerdict &cause : diagnosis.causes) {
         cause.proof = eval.textRenderer().withSources(cause.proof);
         cause.supports = eval.textRenderer().withSources(cause.supports);

@@ -11,6 +11,7 @@
 #include "diagnose/rejectedsetting.h"
 #include "diagnose/repeatedlines.h"
 #include "knowledge/objectfixes.h"
+#include "remedy/objectnames.h"
 #include "state/diff.h"
 
 #include <QRegularExpression>
@@ -146,11 +147,6 @@ private:
     bool m_whole = true;
 };
 
-QString nodeOf(const QString &node, const EvidenceSet &evidenceSet)
-{
-    return node.isEmpty() && !evidenceSet.facts.isEmpty() ? evidenceSet.facts.first()->source.node : node;
-}
-
 /// A null condition is true; no evidence.
 EvalResult answerTo(RuleEvaluator &eval, const ExpressionPtr &condition, const QString &node)
 {
@@ -162,14 +158,6 @@ EvidenceSet before(EvidenceSet own, const EvidenceSet &others)
 {
     own.addOtherKeys(others);
     return own;
-}
-
-/// A static pod may be a separate service in this distribution.
-QString effectiveUnit(const QString &unit, const Distribution &there)
-{
-    const QString part = unit.section(QLatin1String("static-pod:"), 1);
-    return there.places.value(QLatin1String("runs.") + part) == part + QLatin1String(".service") ? part
-                                                                                                 : unit;
 }
 
 /// A path that an action spells out declares itself. Placeholders for evidence stay unfilled and match
@@ -238,27 +226,12 @@ TemplateFiller fillerFor(RuleEvaluator &eval, const FixRule &rule, const QString
 /// Fills in the fixes of one cause.
 class FixFinder {
 public:
-    FixFinder(RuleEvaluator &eval, const CauseVerdict &cause, EvidenceSet evidenceSet)
+    FixFinder(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet)
         : m_eval(eval),
           m_cause(cause),
-          m_node(nodeOf(cause.node, evidenceSet)),
-          m_evidenceSet(std::move(evidenceSet))
+          m_node(nodeOfFix(cause, evidenceSet)),
+          m_evidenceSet(withObjectOf(cause, evidenceSet))
     {
-        const Fault &fault = cause.fault;
-        m_evidenceSet.supply(
-            "object",
-            {{QStringLiteral("name"), fault.object.name},
-             {QStringLiteral("in"), fault.object.in},
-             {QStringLiteral("file"), fault.object.in.isEmpty() ? fault.object.name : fault.object.in},
-             {QStringLiteral("actual"), fault.actual},
-             {QStringLiteral("expected"), fault.expected}});
-        // "Deployment kube-system/coredns"
-        const QString owner = fault.object.in.section(u' ', 1);
-        m_evidenceSet.supply("object",
-                             {{QStringLiteral("kind"), fault.object.in.section(u' ', 0, 0).toLower()},
-                              {QStringLiteral("namespace"), owner.section(u'/', 0, 0)},
-                              {QStringLiteral("owner"), owner.section(u'/', 1)},
-                              {QStringLiteral("words"), fault.object.name}});
     }
 
     QVector<Fix> find() const;
@@ -417,6 +390,30 @@ QVector<Fix> FixFinder::find() const
 }
 
 } // namespace
+
+QString nodeOfFix(const CauseVerdict &cause, const EvidenceSet &evidenceSet)
+{
+    return cause.node.isEmpty() && !evidenceSet.facts.isEmpty() ? evidenceSet.facts.first()->source.node
+                                                                : cause.node;
+}
+
+EvidenceSet withObjectOf(const CauseVerdict &cause, EvidenceSet evidenceSet)
+{
+    const Fault &fault = cause.fault;
+    const QString owner = fault.object.in.section(u' ', 1); // of "Deployment kube-system/coredns"
+    evidenceSet.supply(
+        "object",
+        {{QStringLiteral("name"), fault.object.name},
+         {QStringLiteral("in"), fault.object.in},
+         {QStringLiteral("file"), fault.object.in.isEmpty() ? fault.object.name : fault.object.in},
+         {QStringLiteral("actual"), fault.actual},
+         {QStringLiteral("expected"), fault.expected},
+         {QStringLiteral("kind"), fault.object.in.section(u' ', 0, 0).toLower()},
+         {QStringLiteral("namespace"), owner.section(u'/', 0, 0)},
+         {QStringLiteral("owner"), owner.section(u'/', 1)},
+         {QStringLiteral("words"), fault.object.name}});
+    return evidenceSet;
+}
 
 bool servesApi(RuleEvaluator &eval, const QString &node)
 {

@@ -12,8 +12,8 @@
 namespace gordian {
 
 /// All parts of the fixes that name `cause`, or else of those for its kind of object, in pack order.
-/// `evidenceSet` of its proof and supports fills their placeholders. For a cluster-wide cause: on the first
-/// node in the evidence. joinFixes() (combinedfix.h) puts them in the form that CauseVerdict documents.
+/// `evidenceSet` of its proof and supports fills their placeholders. joinFixes()
+/// (remedy/combinedfix.h) puts them in the form that CauseVerdict documents.
 QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet);
 
 /// The same for a problem of API objects: only the fixes that name `cause`, filled with its `operands`, which
@@ -28,6 +28,12 @@ QVector<Fix> fixesForChange(RuleEvaluator &eval, const AssessedChange &change);
 /// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
                        CauseVerdict &cause);
+
+/// That of the cause; for a cluster-wide one, the first in its evidence.
+QString nodeOfFix(const CauseVerdict &cause, const EvidenceSet &evidenceSet);
+
+/// With the placeholders {object.NAME}.
+EvidenceSet withObjectOf(const CauseVerdict &cause, EvidenceSet evidenceSet);
 
 /// Whether the node has the component whose client is kubectl, running or not.
 bool servesApi(RuleEvaluator &eval, const QString &node);

@@ -82,7 +82,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
     if (!at.object({"id",           "order",  "kind",    "pattern",   "unless", "in",
                     "ends",         "proof",  "title",   "why",       "steps",  "sources",
                     "quotes",       "checks", "error",   "component", "scope",  "suspected",
-                    "afterSeconds", "object", "problem", "fact",      "clears"})) {
+                    "afterSeconds", "object", "problem", "fact",      "clears", "repair"})) {
         return;
     }
     ErrorPattern result;
@@ -128,6 +128,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
     }
     result.sources = at.texts("sources");
     result.objects = templates().readErrorObjects(at, groups);
+    result.repairs = templates().readRepairs(at, {});
     m_knowledge.m_errorPatterns.append(result);
 }
 

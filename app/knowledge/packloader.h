@@ -85,7 +85,7 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
     "id",       "component", "scope", "title",    "sentence",    "why",        "impact",  "diagnosis",
     "aliases",  "messages",  "proof", "supports", "contradicts", "excludedBy", "settles", "prior",
-    "explains", "decidedBy", "steps", "recovery", "sources",     "object"};
+    "explains", "decidedBy", "steps", "recovery", "sources",     "object",     "repair"};
 
 /// Reads the parts of one record that evidence fills in: sentences, objects and questions. Notes their
 /// placeholders for the linter. Borrows its arguments from the loader.
@@ -105,8 +105,10 @@ public:
     QVector<ObjectRule> readErrorObjects(const Cursor &at, const QStringList &groups);
     QVector<FixOption> readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions);
     QVector<RecoveryChoice> readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions);
+    QVector<RepairRule> readRepairs(const Cursor &at, const QVector<ExpressionPtr> &conditions);
 
 private:
+    ChangeRule readChange(const Cursor &at, QVector<ExpressionPtr> conditions);
     ExpressionPtr conditionOf(const Cursor &at);
     QString componentOf(const Cursor &at);
     void notePlaceholders(const QString &text, const Cursor &at, const QVector<ExpressionPtr> &conditions);

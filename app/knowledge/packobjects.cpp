@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// The part of the loader that reads what a cause points to, and what its fix has to ask.
+// The part of the loader that reads what a cause points to, the values that repair it, and what its fix has
+// to ask.
 
+#include "core/lists.h"
 #include "knowledge/expressionreader.h"
 #include "knowledge/packloader.h"
 
@@ -19,29 +21,35 @@ QVector<Cursor> oneOrMore(const Cursor &at, const char *key)
 }
 
 /// `otherKeys` are read by the caller.
-Fault readFault(const Cursor &at, const QStringList &otherKeys)
+ObjectRef readObject(const Cursor &at, const QStringList &otherKeys)
 {
-    Fault fault;
+    ObjectRef object;
     if (!at.json().is_object()) {
         at.error(QStringLiteral("must be an object"));
-        return fault;
+        return object;
     }
-    const QStringList keys = otherKeys + QStringLiteral("in actual expected from").split(u' ');
     for (const auto &member : at.json().items()) {
         const auto kind = std::ranges::find(kObjectKindNames, member.key());
-        if (kind != kObjectKindNames.cend() && fault.object.kind == ObjectKind::None) {
-            fault.object = {ObjectKind(kind - kObjectKindNames.cbegin()), at.text(*kind), at.text("in")};
-        } else if (const QString key = QString::fromStdString(member.key()); !keys.contains(key)) {
+        if (kind != kObjectKindNames.cend() && object.kind == ObjectKind::None) {
+            object = {ObjectKind(kind - kObjectKindNames.cbegin()), at.text(*kind), at.text("in")};
+        } else if (const QString key = QString::fromStdString(member.key());
+                   key != u"in" && !otherKeys.contains(key)) {
             at.error(QStringLiteral("unknown key or second kind \"%1\"").arg(key));
         }
     }
-    if (fault.object.kind == ObjectKind::None) {
+    if (object.kind == ObjectKind::None) {
         at.error(QStringLiteral("needs the kind of the object as a key, such as \"file\" or \"flag\""));
     }
-    fault.actual = at.text("actual");
-    fault.expected = at.text("expected");
-    fault.expectedFrom = at.text("from");
-    return fault;
+    return object;
+}
+
+/// The same.
+Fault readFault(const Cursor &at, const QStringList &otherKeys)
+{
+    const ObjectRef object = readObject(at, otherKeys + QStringLiteral("actual expected from").split(u' '));
+    return at.json().is_object()
+        ? Fault{object, at.text("actual"), at.text("expected"), at.text("from"), {}, {}}
+        : Fault();
 }
 
 QString textsOf(const Fault &fault)
@@ -111,6 +119,53 @@ QVector<ObjectRule> TemplateReader::readErrorObjects(const Cursor &at, const QSt
         }
     }
     return objects;
+}
+
+ChangeRule TemplateReader::readChange(const Cursor &at, QVector<ExpressionPtr> conditions)
+{
+    Change change{{}, readObject(at, QStringLiteral("if do to old").split(u' '))};
+    if (!at.json().is_object()) {
+        return {};
+    }
+    // A revert needs a reference, and a fetch a peer.
+    const QStringList operations =
+        mapped(kOperationNames, [](const char *each) { return QString::fromLatin1(each); });
+    const QString correct = QStringLiteral("correct");
+    QStringList allowed = operations + QStringList{correct};
+    allowed.removeIf([](const QString &each) { return each == u"revert" || each == u"fetch"; });
+    const QString operation = at.oneOf("do", allowed, operations.first());
+    change.operation = operation == correct ? Operation::Rename : Operation(operations.indexOf(operation));
+    change.value = at.text("to");
+    change.current = at.text("old");
+    change.source = ValueSource::Rule;
+    const bool needsValue = operation != correct && takesValue(change.operation);
+    if (change.value.isEmpty() == needsValue && change.operation != Operation::Replace) {
+        at.error(QStringLiteral("\"%1\" %2 \"to\"").arg(operation, needsValue ? u"needs" : u"takes no"));
+    }
+    conditions.append(conditionOf(at));
+    notePlaceholders(
+        QStringList{change.object.name, change.object.in, change.value, change.current}.join(u' '), at,
+        conditions);
+    return {conditions.last(), change};
+}
+
+QVector<RepairRule> TemplateReader::readRepairs(const Cursor &at, const QVector<ExpressionPtr> &conditions)
+{
+    QVector<RepairRule> repairs;
+    for (const Cursor &item : oneOrMore(at, "repair")) {
+        RepairRule &repair = repairs.emplace_back();
+        if (!item.json().is_object() || !item.has("changes")) { // a single change
+            ChangeRule only = readChange(item, conditions);
+            repair.condition = std::exchange(only.condition, {});
+            repair.changes = {only};
+        } else if (item.object({"if", "changes"})) {
+            repair.condition = conditionOf(item);
+            for (const Cursor &each : item.items("changes")) {
+                repair.changes << readChange(each, conditions + QVector{repair.condition});
+            }
+        }
+    }
+    return repairs;
 }
 
 QVector<Fault> readObjectSelectors(const Cursor &at)

@@ -98,6 +98,7 @@ void PackLoader::readCauseTexts(const Cursor &at, CauseRule &cause)
     cause.steps = readSteps(at, conditions);
     cause.objects = templates().readObjects(at, conditions);
     cause.recoveries = templates().readRecoveryChoices(at, conditions);
+    cause.repairs = templates().readRepairs(at, conditions);
 }
 
 void PackLoader::readCause(const Cursor &at)

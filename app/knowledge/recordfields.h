@@ -92,6 +92,12 @@ inline constexpr auto kFields<ObjectRule> = recordfields::all(&ObjectRule::condi
                                                               &ObjectRule::component, &ObjectRule::sentence);
 
 template <>
+inline constexpr auto kFields<ChangeRule> = recordfields::all(&ChangeRule::condition, &ChangeRule::change);
+
+template <>
+inline constexpr auto kFields<RepairRule> = recordfields::all(&RepairRule::condition, &RepairRule::changes);
+
+template <>
 inline constexpr auto kFields<RecoveryChoice> = recordfields::all(&RecoveryChoice::condition,
                                                                   &RecoveryChoice::id,
                                                                   &RecoveryChoice::options);
@@ -107,7 +113,7 @@ inline constexpr auto kFields<ErrorPattern> = recordfields::all(
     &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources, &ErrorPattern::quotes,
     &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component, &ErrorPattern::scope,
     &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects, &ErrorPattern::fact,
-    &ErrorPattern::problem, &ErrorPattern::clears, &ErrorPattern::literals);
+    &ErrorPattern::problem, &ErrorPattern::clears, &ErrorPattern::literals, &ErrorPattern::repairs);
 
 template <> inline constexpr auto kFields<Alert> = recordfields::all(&Alert::id, &Alert::causes);
 
@@ -121,7 +127,7 @@ inline constexpr auto kFields<CauseRule> = recordfields::all(
     &CauseRule::why, &CauseRule::impact, &CauseRule::diagnosis, &CauseRule::aliases, &CauseRule::messages,
     &CauseRule::proof, &CauseRule::supports, &CauseRule::contradicts, &CauseRule::excludedBy,
     &CauseRule::settles, &CauseRule::prior, &CauseRule::explains, &CauseRule::decidedBy, &CauseRule::steps,
-    &CauseRule::recoveries, &CauseRule::sources, &CauseRule::objects);
+    &CauseRule::recoveries, &CauseRule::sources, &CauseRule::objects, &CauseRule::repairs);
 
 template <>
 inline constexpr auto kFields<SettingTable> = recordfields::all(

@@ -128,6 +128,19 @@ struct ObjectRule {
     LocalizedText sentence; ///< replaces that of the cause; may be empty
 };
 
+struct ChangeRule {
+    ExpressionPtr condition; ///< null: always
+    /// With placeholders. A Rename without a value looks up the name in the settings of the program that
+    /// rejects it.
+    Change change;
+};
+
+/// The values that would end a cause. The first of its repairs that applies is used.
+struct RepairRule {
+    ExpressionPtr condition; ///< null: always
+    QVector<ChangeRule> changes;
+};
+
 /// One of the recoveries that a cause can lead to. The first that applies is used.
 struct RecoveryChoice {
     ExpressionPtr condition; ///< null: always
@@ -159,6 +172,7 @@ struct CauseRule {
     QVector<RecoveryChoice> recoveries;
     QStringList sources;
     QVector<ObjectRule> objects;
+    QVector<RepairRule> repairs;
 };
 
 /// Where to look up the object an error names.
@@ -207,6 +221,7 @@ struct ErrorPattern {
     QString problem; ///< of an Object: one of kube::kProblemNames, or "impact"
     QString clears; ///< of a Success: RE2 for the earlier errors about its object that are over
     std::optional<QVector<QByteArray>> literals; ///< as in Signature
+    QVector<RepairRule> repairs;
 };
 
 /// An alert of Prometheus, and the causes that it most often has.

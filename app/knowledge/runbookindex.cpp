@@ -94,6 +94,7 @@ CauseRule runbookOf(const ErrorPattern &error)
     runbook.title = general(runbook.title);
     runbook.why = general(error.why);
     runbook.sources = error.sources;
+    runbook.repairs = error.repairs;
     for (const FixStep &step : error.steps) {
         runbook.steps.append(
             {general(step.text), QString(step.command).replace(u"{object}"_s, u"OBJECT"_s), step.risk});

@@ -3,6 +3,7 @@
 
 #include "pluginhost/packapproval.h"
 
+#include "core/lists.h"
 #include "core/privatefile.h"
 
 #include <QCryptographicHash>
@@ -95,6 +96,33 @@ QString commandsOf(const RecoveryRule &rule)
     return text + fieldText("verify", {rule.verification.command});
 }
 
+/// The repairs of one cause or signature.
+struct Repairs {
+    QString id;
+    QVector<RepairRule> rules;
+};
+
+QString commandsOf(const Repairs &repairs)
+{
+    QString text = QStringLiteral("repair %1\n").arg(repairs.id);
+    for (const RepairRule &repair : repairs.rules) {
+        for (const auto &[condition, change] : repair.changes) {
+            text += fieldText(nameOf(change.object.kind).data(), {change.object.name})
+                + fieldText("in", {change.object.in}) + fieldText("do", {nameOf(change.operation)})
+                + fieldText("old", {change.current}) + fieldText("to", {change.value});
+        }
+    }
+    return text;
+}
+
+QVector<Repairs> repairsOf(const KnowledgeBase &knowledge)
+{
+    const auto ofRule = [](const auto &rule) { return Repairs{rule.id, rule.repairs}; };
+    QVector<Repairs> all = mapped(knowledge.causes(), ofRule) + mapped(knowledge.errorPatterns(), ofRule);
+    all.removeIf([](const Repairs &each) { return each.rules.isEmpty(); });
+    return all;
+}
+
 QVector<Fix> fixesOf(const KnowledgeBase &knowledge)
 {
     QVector<Fix> fixes;
@@ -126,6 +154,7 @@ void PackApprovals::add(const QString &directory, const KnowledgeBase &before, c
     pack.probes = appendChanged(before.probes(), after.probes(), pack.text);
     pack.distributions = appendChanged(before.distributions(), after.distributions(), pack.text);
     pack.fixes = appendChanged(fixesOf(before), fixesOf(after), pack.text);
+    pack.fixes += appendChanged(repairsOf(before), repairsOf(after), pack.text);
     pack.fixes += appendChanged(before.recoveries(), after.recoveries(), pack.text);
     pack.hash =
         QString::fromLatin1(QCryptographicHash::hash(pack.text.toUtf8(), QCryptographicHash::Sha256).toHex());

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 gordian_add_module(remedy
-    SOURCES changefix.cpp changejson.cpp changetext.cpp editor.cpp effect.cpp objectnames.cpp offers.cpp readers.cpp
-            remedy.cpp reverts.cpp
+    SOURCES changefix.cpp changejson.cpp changetext.cpp combinedfix.cpp editor.cpp effect.cpp locate.cpp objectnames.cpp
+            offers.cpp readers.cpp remedy.cpp reverts.cpp
             resources/apiresources.cpp resources/fileresources.cpp resources/hostresources.cpp resources/kubeadmfiles.cpp
             resources/networkresources.cpp resources/resource.cpp
     LINK gordian_core gordian_knowledge gordian_state

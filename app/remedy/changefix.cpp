@@ -21,6 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype kMaxChanges = 50;
+constexpr int kMinTrialSeconds = 180; // a pod that has crashed for some minutes waits that long to restart
 constexpr int kExitOfHarm = 9; // of a reader's verification
 const auto kSecretOption = u"content"_s;
 
@@ -30,19 +31,20 @@ bool isFileChange(const Change &change)
     return kind == ObjectKind::Setting || kind == ObjectKind::Flag || kind == ObjectKind::File;
 }
 
-/// That of the other kubelets; a control plane node's own may name a local address.
+/// That of another worker if there is one: the node's own may be the fault, and a control plane node's may
+/// name a local address.
 QString apiServerFor(const QString &node, const RemedyContext &context)
 {
     const QString file = context.distributionOf(node).filled(u"{path.kubelet-kubeconfig}"_s);
-    QString found;
-    for (const NodeState &other : context.state.nodes) {
-        const ObjectGroup *group = findBy(other.snapshot.groups, file, &ObjectGroup::in);
-        const QString server =
-            group && other.snapshot.id != node ? group->values.value(kServerLine) : QString();
-        found = server.startsWith(u"https://") && (found.isEmpty() || other.role == NodeRole::Worker) ? server
-                                                                                                      : found;
+    QMap<std::pair<bool, bool>, QString> servers; // the best one last
+    for (const NodeState &each : context.state.nodes) {
+        const ObjectGroup *group = findBy(each.snapshot.groups, file, &ObjectGroup::in);
+        if (const QString server = group ? group->values.value(kServerLine) : QString();
+            server.startsWith(u"https://")) {
+            servers.insert({each.snapshot.id != node, each.role == NodeRole::Worker}, server);
+        }
     }
-    return found;
+    return servers.isEmpty() ? QString() : servers.last();
 }
 
 /// What one node does.
@@ -144,7 +146,8 @@ std::expected<void, LocalizedText> PartBuilder::add(Change change)
     const QString container = change.container();
     const QVector<Fix> readers = isFileChange(change) || isOfApi(change.object)
         ? readersOf(container, node(), m_context)
-        : QVector<Fix>();
+        : change.object.kind == ObjectKind::Unit ? readersOfUnit(change, m_context)
+                                                 : QVector<Fix>();
     // The name of the file may come from a log.
     if (change.source != ValueSource::Operator && isFileChange(change) && !isOfApi(change.object)
         && readers.isEmpty() && !isKnownFile(container)) {
@@ -309,6 +312,9 @@ std::expected<ChangeFix, LocalizedText> fixOfChanges(const QVector<Change> &chan
         part.id = fixIdOf(changes.first());
         part.title = titleOfAll(changes);
         part.trial = trial;
+        if (trial == Trial::MustHelp) {
+            part.verification.withinSeconds = std::max(part.verification.withinSeconds, kMinTrialSeconds);
+        }
         if (part.effect.isEmpty()) {
             part.effect = bilingual("Nothing is restarted.", "Ничего не перезапускается.");
         }

@@ -17,6 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr QLatin1String kStart("start");
+
 bool isWhole(const Change &change)
 {
     return change.object.kind == ObjectKind::File || change.object.kind == ObjectKind::ApiObject;
@@ -55,7 +57,10 @@ LocalizedText wordsFor(const Change &change)
             ? bilingual("Set {name} aside", "Убрать {name} в резервную копию")
             : bilingual("Remove {object}", "Удалить {object}");
     case Operation::Rename:
-        return bilingual("Rename {object} to {value}", "Переименовать {object} в {value}");
+        return change.value.isEmpty()
+            ? bilingual("Correct the name of {object}, or remove it if it is obsolete",
+                        "Исправить имя {object} или удалить, если эта настройка устарела")
+            : bilingual("Rename {object} to {value}", "Переименовать {object} в {value}");
     case Operation::Replace:
         return bilingual("Edit {name}", "Изменить {name}");
     case Operation::Move:
@@ -145,14 +150,16 @@ QString fixIdOf(const Change &change)
         ? nameOf(change.object.kind)
         : change.object.name.section(u'/', -1).section(u']', -1, -1, QString::SectionSkipEmpty);
     const QStringList words = name.toLower().split(between, Qt::SkipEmptyParts);
-    return nameOf(change.operation) + u'-'
+    const bool isStart = change.object.kind == ObjectKind::Unit && change.value == u"running";
+    return (isStart ? kStart : nameOf(change.operation)) + u'-'
         + (words.isEmpty() ? u"object"_s : words.last(std::min(kMaxWords, words.size())).join(u'-'));
 }
 
 bool isIdOfChange(const QString &id)
 {
-    return std::ranges::any_of(kOperationNames,
-                               [&](const char *name) { return id.startsWith(QLatin1String(name) + u'-'); });
+    return id.startsWith(kStart + u'-') || std::ranges::any_of(kOperationNames, [&](const char *name) {
+               return id.startsWith(QLatin1String(name) + u'-');
+           });
 }
 
 QStringList optionsFor(const Change &change)

@@ -93,6 +93,12 @@ QStringList keysOfField(const QString &name)
     return keys;
 }
 
+QString effectiveUnit(const QString &unit, const Distribution &there)
+{
+    const QString part = unit.section(u"static-pod:"_s, 1);
+    return there.places.value(u"runs."_s + part) == part + u".service"_s ? part : unit;
+}
+
 bool isPlainFilePath(const QString &path)
 {
     static const QRegularExpression plain(uR"(\A(?:/[A-Za-z0-9_@%+=:,.-]+)+\z)"_s);

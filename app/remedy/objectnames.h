@@ -5,6 +5,7 @@
 // The names of API objects and their fields, as Gordian shows them and a change gives them. They are
 // untrusted, so whatever these functions return is safe in a command. Pure; any thread.
 
+#include "core/distribution.h"
 #include "core/fixing/change.h"
 
 #include <QStringList>
@@ -48,6 +49,9 @@ QString ruleText(const QString &name, const QString &value);
 
 /// "spec.containers[web].image" has the keys spec, containers, [web] and image. Empty if it is invalid.
 QStringList keysOfField(const QString &name);
+
+/// A static pod may be a service in this distribution.
+QString effectiveUnit(const QString &unit, const Distribution &there);
 
 /// Absolute and normalized, without anything that a shell would read.
 bool isPlainFilePath(const QString &path);

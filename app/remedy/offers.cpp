@@ -8,7 +8,10 @@
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "knowledge/knowledgebase.h"
+#include "remedy/changetext.h"
+#include "remedy/combinedfix.h"
 #include "remedy/editor.h"
+#include "remedy/locate.h"
 #include "remedy/objectnames.h"
 #include "remedy/readers.h"
 #include "remedy/resources/resource.h"
@@ -31,6 +34,24 @@ bool isSettingOrFlag(const Change &change)
     return change.object.kind == ObjectKind::Setting || change.object.kind == ObjectKind::Flag;
 }
 
+/// "pod ADDRESS …"
+bool isInPod(const ObjectRef &object)
+{
+    return (object.in.isEmpty() ? object.name : object.in).startsWith(u"pod ");
+}
+
+/// A message names what a pod refers to without its namespace: serviceaccount "coredns".
+ObjectRef inNamespaceOf(const ObjectRef &workload, const ObjectRef &named)
+{
+    const auto object =
+        named.kind == ObjectKind::ApiObject ? apiNameOf(QString(named.name).remove(u'"')) : std::nullopt;
+    return object && object->space.isEmpty()
+        ? ObjectRef{named.kind,
+                    ApiName{object->kind, apiNameOf(workload.name)->space, object->name, {}}.shown(),
+                    {}}
+        : ObjectRef();
+}
+
 /// One that drops packets may be there for security.
 bool onlyDiverts(const Change &change)
 {
@@ -38,6 +59,54 @@ bool onlyDiverts(const Change &change)
         uR"(\A-t (?:raw|mangle|nat) -A (?:PREROUTING|FORWARD|OUTPUT|POSTROUTING) .*(?:-j (?:NOTRACK|[SD]NAT|REDIRECT|MARK)|--notrack))"_s);
     static const QRegularExpression route(uR"(\A[\d.]+(?:/\d+)? via )"_s);
     return change.object.name.contains(change.object.kind == ObjectKind::Rule ? rule : route);
+}
+
+QVector<Change> placedChanges(const KnownRepair &repair, const RemedyContext &context)
+{
+    QVector<Change> placed;
+    for (const Change &each : repair.changes) {
+        placed += placesOf(each, context);
+    }
+    return placed;
+}
+
+QVector<Fix> fixesOfRepair(const KnownRepair &repair, const RemedyContext &context)
+{
+    QVector<Fix> parts =
+        fixOfChanges(placedChanges(repair, context), Trial::MustHelp, context).value_or(ChangeFix()).parts;
+    for (Fix &part : parts) {
+        part.affects = {u"*"_s}; // only the pack itself can name a protected setting
+        part.revisions += repair.revision.isEmpty() ? QStringList() : QStringList{repair.revision};
+        part.pathValues += repair.pathValues;
+        part.paths += repair.pathValues;
+    }
+    return parts;
+}
+
+/// Does nothing unless `change` gives a value to the object of `editor`.
+void suggestFirst(const Change &change, ChangeEditor &editor)
+{
+    if (change.operation == Operation::Set && !change.value.isEmpty()
+        && change.object == editor.draft.object) {
+        editor.candidates.removeIf([&](const Change &each) { return each.value == change.value; });
+        editor.candidates.prepend(change);
+    }
+}
+
+/// If the reference of `difference` lacks the object of `editor`.
+void suggestRemoval(const AssessedChange &difference, ChangeEditor &editor)
+{
+    const Change &draft = editor.draft;
+    if (!difference.before.isEmpty() || difference.object != draft.object
+        || draft.operation == Operation::Remove || difference.reference == ChangeReference::Timestamp
+        || !operationsOn(draft.object.kind).contains(Operation::Remove)) {
+        return;
+    }
+    const ValueSource source = difference.reference == ChangeReference::Defaults ? ValueSource::Default
+        : difference.reference == ChangeReference::Peers                         ? ValueSource::Peer
+                                                                                 : ValueSource::Baseline;
+    editor.candidates.prepend(
+        {draft.node, draft.object, Operation::Remove, {}, draft.current, source, difference.referenceName});
 }
 
 class OfferChooser {
@@ -56,10 +125,13 @@ private:
     bool mayChangeUnasked(const Change &change) const;
     Changed differencesOf(const CauseVerdict &cause) const;
     std::optional<Change> draftFor(const CauseVerdict &cause, const Changed &differences) const;
+    QVector<ObjectRef> objectsAround(const CauseVerdict &cause, const ObjectRef &own) const;
+    std::optional<Change> firstLocated(const QVector<ObjectRef> &objects, const CauseVerdict &cause) const;
     std::optional<Change> replacementOfPod(const ObjectRef &object) const;
     std::optional<Change> knownChange(const CauseVerdict &cause, Change draft) const;
     QVector<Fix> fixesOf(const Change &change) const;
-    QVector<Fix> fixesAskingForValue(const ChangeEditor &editor) const;
+    QVector<Fix> fixesAskingForValue(Change change) const;
+    void addRepair(CauseVerdict &cause, const QVector<Change> &repair) const;
     QVector<Fix> fixesForDifference(const AssessedChange &difference) const;
     void addReverts(CauseVerdict &cause, const Changed &differences) const;
 
@@ -68,12 +140,15 @@ private:
     const OfferEvidence &m_evidence;
 };
 
-/// With a condition, the pack has said when it is safe to fix this cause.
+/// With a repair or a condition, the pack has said when it is safe to fix this cause.
 bool OfferChooser::isRestricted(const CauseVerdict &cause) const
 {
-    return std::ranges::any_of(m_context.knowledge.fixes(), [&](const FixRule &rule) {
-        return rule.condition && rule.causes.contains(cause.id);
-    });
+    const CauseRule *own = m_context.knowledge.cause(cause.id);
+    return (own && !own->repairs.isEmpty())
+        || anyGlobMatches(m_context.distributionOf(cause.node).exemptions, u"fix:"_s + cause.id)
+        || std::ranges::any_of(m_context.knowledge.fixes(), [&](const FixRule &rule) {
+               return rule.condition && rule.causes.contains(cause.id);
+           });
 }
 
 /// The planner would refuse a protected setting, but only after the operator has answered the question.
@@ -124,7 +199,29 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
     if (own.kind == ObjectKind::Program && !currentValueOf({cause.node, manifest}, m_context).isEmpty()) {
         objects.append(manifest);
     }
-    for (const ObjectRef &object : std::as_const(objects)) {
+    const auto draft = firstLocated(objects, cause);
+    return draft ? draft : firstLocated(objectsAround(cause, own), cause);
+}
+
+/// For an object that cannot be changed as it is named: what it mentions, or the workload of the program that
+/// fails.
+QVector<ObjectRef> OfferChooser::objectsAround(const CauseVerdict &cause, const ObjectRef &own) const
+{
+    const Fault trusted{own, m_evidence.isUntrusted(cause) ? QString() : cause.fault.actual, {}, {}, {}, {}};
+    QVector<ObjectRef> objects = own.name.isEmpty() || isInPod(own)
+        ? QVector<ObjectRef>()
+        : mentionedObjects(trusted, cause.node, m_context);
+    const Component *component = m_context.knowledge.component(cause.component);
+    for (const ObjectRef &workload : component ? workloadsOf(*component, m_context) : QVector<ObjectRef>()) {
+        objects << inNamespaceOf(workload, own) << workload;
+    }
+    return objects;
+}
+
+std::optional<Change> OfferChooser::firstLocated(const QVector<ObjectRef> &objects,
+                                                 const CauseVerdict &cause) const
+{
+    for (const ObjectRef &object : objects) {
         if (auto draft = locatedObject(object, cause.fault.actual, cause.node, m_context)) {
             return draft;
         }
@@ -136,8 +233,7 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
 std::optional<Change> OfferChooser::replacementOfPod(const ObjectRef &object) const
 {
     const QString place = object.in.isEmpty() ? object.name : object.in;
-    const QString address = place.startsWith(u"pod ") ? place.section(u' ', 1, 1) : QString();
-    const QString pod = address.isEmpty() ? QString() : m_evidence.replaceablePodAt(address);
+    const QString pod = isInPod(object) ? m_evidence.replaceablePodAt(place.section(u' ', 1, 1)) : QString();
     return locatedObject({ObjectKind::ApiObject, pod, {}}, {}, {}, m_context).transform([](Change draft) {
         draft.operation = Operation::Restart;
         return draft;
@@ -187,18 +283,20 @@ QVector<Fix> OfferChooser::fixesOf(const Change &change) const
     return parts;
 }
 
-/// The editor as a question, which a terminal can ask too.
-QVector<Fix> OfferChooser::fixesAskingForValue(const ChangeEditor &editor) const
+/// The editor as a question, which a terminal can ask too. The value of `change`, if any, is a suggestion.
+QVector<Fix> OfferChooser::fixesAskingForValue(Change change) const
 {
-    const FixOption option{.id = u"value"_s,
-                           .title = bilingual("Which value should {name} have?",
-                                              "Какое значение должно быть у {name}?",
-                                              {{u"name"_s, editor.draft.object.name}}),
-                           .isRequired = true,
-                           .pattern = uR"(\S+)"_s};
-    Change change = editor.draft;
+    FixOption option{.id = u"value"_s,
+                     .title =
+                         bilingual("Which value should {name} have?", "Какое значение должно быть у {name}?",
+                                   {{u"name"_s, change.object.name}}),
+                     .isRequired = true,
+                     .pattern = uR"(\S+)"_s};
+    option.candidates += change.value.isEmpty() ? QStringList() : QStringList{change.value};
     change.value = u'{' + placeholderOf(option) + u'}';
-    QVector<Fix> parts = isSettingOrFlag(change) ? fixesOf(change) : QVector<Fix>();
+    QVector<Fix> parts = isSettingOrFlag(change) || change.object.kind == ObjectKind::ApiField
+        ? fixesOf(change)
+        : QVector<Fix>();
     for (Fix &part : parts) {
         part.options = {option};
     }
@@ -238,17 +336,35 @@ void OfferChooser::addReverts(CauseVerdict &cause, const Changed &differences) c
     }
 }
 
+void OfferChooser::addRepair(CauseVerdict &cause, const QVector<Change> &repair) const
+{
+    if (!repair.isEmpty() && !cause.repair.needsDecision) {
+        cause.fixes += fixesOfRepair(cause.repair, m_context);
+    } else if (!repair.isEmpty() && cause.fixes.isEmpty()) {
+        cause.fixes = fixesAskingForValue(repair.first());
+    }
+}
+
 void OfferChooser::chooseFor(CauseVerdict &cause) const
 {
+    const QVector<Change> repair = m_evidence.isQueried(cause.repair.changes.value(0).node)
+        ? placedChanges(cause.repair, m_context)
+        : QVector<Change>();
+    addRepair(cause, repair);
     const Changed differences = differencesOf(cause);
     // The fault of such a cause is the difference, whose other side may be a glob or must be kept.
     const bool isOfDifference = !differences.isEmpty()
         && cause.id == directionOf(*differences.first()) + u'.' + differences.first()->item;
     auto draft = draftFor(cause, differences);
     draft = draft && m_evidence.isQueried(draft->node) ? draft : std::nullopt;
+    if (!repair.isEmpty() && (!draft || repair.first().object.kind == ObjectKind::ApiField)) {
+        const Change &first = repair.first();
+        draft = {first.node, first.object, operationsOn(first.object.kind).value(0), {}, first.current};
+    }
     const bool isOpen = draft && std::ranges::all_of(cause.fixes, isWorkaround) && !isRestricted(cause)
         && !m_evidence.isUntrusted(cause);
-    const auto known = draft && !isOfDifference ? knownChange(cause, *draft) : std::nullopt;
+    const auto known =
+        draft && !isOfDifference && repair.isEmpty() ? knownChange(cause, *draft) : std::nullopt;
     if (known && isOpen) {
         cause.fixes += fixesOf(*known);
     }
@@ -257,26 +373,13 @@ void OfferChooser::chooseFor(CauseVerdict &cause) const
         return;
     }
     cause.editor = editorFor(*draft, m_context);
-    QVector<Change> &candidates = cause.editor->candidates;
-    if (known && known->operation == Operation::Set && !m_evidence.isUntrusted(cause)) {
-        candidates.removeIf([&](const Change &each) { return each.value == known->value; });
-        candidates.prepend(*known);
+    if (known && !m_evidence.isUntrusted(cause)) {
+        suggestFirst(*known, *cause.editor);
     }
+    suggestFirst(repair.value(0), *cause.editor);
     const AssessedChange *first = differences.value(0);
-    if (first && first->before.isEmpty() && first->object == draft->object
-        && draft->operation != Operation::Remove && first->reference != ChangeReference::Timestamp
-        && operationsOn(draft->object.kind).contains(Operation::Remove)) {
-        const bool isDefault = first->reference == ChangeReference::Defaults;
-        const ValueSource source = isDefault             ? ValueSource::Default
-            : first->reference == ChangeReference::Peers ? ValueSource::Peer
-                                                         : ValueSource::Baseline;
-        candidates.prepend({draft->node,
-                            draft->object,
-                            Operation::Remove,
-                            {},
-                            draft->current,
-                            source,
-                            first->referenceName});
+    if (first) {
+        suggestRemoval(*first, *cause.editor);
     }
     // A question takes one plain word, which is no answer for a unit's setting or a part of a manifest.
     const bool isNamed = isOfDifference
@@ -284,8 +387,28 @@ void OfferChooser::chooseFor(CauseVerdict &cause) const
             && !first->citation.lines.isEmpty() && !first->after.isEmpty()
             && first->obstacle != RevertObstacle::Irreversible
         : !cause.fault.object.in.isEmpty() && draft->object.name.endsWith(cause.fault.object.name);
-    if ((isOpen || isOfDifference) && isNamed && std::ranges::all_of(cause.fixes, isWorkaround)) {
-        cause.fixes += fixesAskingForValue(*cause.editor);
+    if ((isOpen || isOfDifference) && isNamed && isSettingOrFlag(*draft)
+        && std::ranges::all_of(cause.fixes, isWorkaround)) {
+        cause.fixes += fixesAskingForValue(*draft);
+    }
+}
+
+/// So that --fix names one object. The same object on several nodes is one fix.
+void numberNamesakes(QVector<CauseVerdict> &causes)
+{
+    QHash<QString, QVector<ObjectRef>> objects;
+    for (CauseVerdict &cause : causes) {
+        QHash<QString, QString> renamed; // the parts of a fix have one ID
+        for (Fix &part : cause.fixes) {
+            if (!part.changes.isEmpty() && !renamed.contains(part.id)) {
+                QVector<ObjectRef> &named = objects[part.id];
+                const ObjectRef &own = part.changes.first().object;
+                named += named.contains(own) ? QVector<ObjectRef>() : QVector{own};
+                const qsizetype number = named.indexOf(own) + 1;
+                renamed.insert(part.id, number == 1 ? part.id : u"%1-%2"_s.arg(part.id).arg(number));
+            }
+            part.id = renamed.value(part.id, part.id);
+        }
     }
 }
 
@@ -299,6 +422,40 @@ void chooseOffers(Diagnosis &diagnosis, const RemedyContext &context, const Offe
             chooser.chooseFor(cause);
         }
     }
+    numberNamesakes(diagnosis.causes);
+    offerCombinedFixes(diagnosis.causes, evidence.outages);
+    joinFixes(diagnosis.causes, evidence.isControlPlane);
+}
+
+std::optional<CauseVerdict> outrankedOffer(const QString &id, const Diagnosis &diagnosis,
+                                           const RemedyContext &context)
+{
+    const auto offering = [](CauseVerdict cause, QVector<Fix> parts) {
+        cause.fixes = {parts.takeFirst()};
+        cause.laterParts = parts;
+        return cause;
+    };
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        const QVector<Fix> parts = fixesOfRepair(cause.repair, context);
+        if (parts.value(0).id == id && !cause.repair.needsDecision) {
+            return offering(cause, parts);
+        }
+    }
+    QVector<AssessedChange> all = diagnosis.stateChanges.all;
+    for (AssessedChange &named : all) {
+        if (!named.fixRun.isEmpty() || fixIdOf(changesReverting({named}, context.knowledge).value(0)) != id) {
+            continue;
+        }
+        const QVector<Fix> parts = revertFixes({&named}, context, diagnosis.facts,
+                                               [](const AssessedChange &) { return QVector<Fix>(); });
+        CauseVerdict cause;
+        cause.id = directionOf(named) + u'.' + named.item;
+        cause.node = named.node;
+        if (!parts.isEmpty()) {
+            return offering(cause, parts);
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace gordian

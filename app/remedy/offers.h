@@ -21,10 +21,17 @@ struct OfferEvidence {
     std::function<QString(const QString &address)> replaceablePodAt;
     /// Whether the node, or for an empty ID the API, was read by Gordian itself.
     std::function<bool(const QString &node)> isQueried;
+    std::function<bool(const QString &node)> isControlPlane;
+    QStringList outages; ///< the symptoms ("node/check") that show a component to be down
 };
 
-/// Adds reverts and other changes to the packs' fixes that the causes have, and sets the obstacles of their
-/// differences.
+/// Adds repairs, reverts and other changes to the packs' fixes that the causes have, joins those of one
+/// incident, and sets the obstacles of the differences.
 void chooseOffers(Diagnosis &diagnosis, const RemedyContext &context, const OfferEvidence &evidence);
+
+/// The repair or revert `id`, with a cause that has only this fix, even if another explanation now ranks
+/// higher than in the diagnosis that offered it.
+std::optional<CauseVerdict> outrankedOffer(const QString &id, const Diagnosis &diagnosis,
+                                           const RemedyContext &context);
 
 } // namespace gordian

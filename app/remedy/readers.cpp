@@ -122,6 +122,34 @@ QVector<Fix> readersOf(const QString &container, const QString &node, const Reme
     return readers.isEmpty() ? readerOfUnitFile(container) : readers;
 }
 
+QVector<Fix> readersOfUnit(const Change &change, const RemedyContext &context)
+{
+    const Distribution &there = context.distributionOf(change.node);
+    const QString unit = effectiveUnit(change.object.name, there);
+    const QString pod = unit.section(u"static-pod:"_s, 1);
+    QVector<Fix> readers =
+        declaredReaders(there.filled(u"{path.manifests}/%1.yaml"_s.arg(pod)), there, context.knowledge);
+    if (pod.isEmpty()) {
+        const FixRule *rule = findIf(context.knowledge.fixes(), [&](const FixRule &each) {
+            const Action first = each.fix.actions.value(0);
+            return !each.reads.isEmpty() && first.verb == u"restart" && there.filled(first.unit) == unit;
+        });
+        readers = rule && change.value != u"stopped" ? QVector{filledReader(*rule, there)} : QVector<Fix>();
+    }
+    for (Fix &reader : readers) {
+        reader.actions = change.operation == Operation::Restart ? reader.actions.mid(1) : QVector<Action>();
+        if (!pod.isEmpty()) {
+            reader.effect = bilingual("{name} restarts.", "{name} перезапускается.", {{u"name"_s, pod}});
+        } else if (change.operation != Operation::Restart) { // what is down cannot be interrupted
+            reader.effect = {};
+            reader.interrupts.clear();
+            reader.risk = FixRisk::Low;
+            reader.downtimeSeconds = 0;
+        }
+    }
+    return readers;
+}
+
 QString withReadKey(const QString &container, const KnowledgeBase &knowledge)
 {
     const auto object = apiNameOf(container);

@@ -13,6 +13,10 @@ namespace gordian {
 /// distribution of `node`.
 QVector<Fix> readersOf(const QString &container, const QString &node, const RemedyContext &context);
 
+/// The same for starting or restarting the unit of `change`: the reader whose first action restarts it,
+/// without that action.
+QVector<Fix> readersOfUnit(const Change &change, const RemedyContext &context);
+
 /// `container`, with the key of a ConfigMap if it names none and a reader does.
 QString withReadKey(const QString &container, const KnowledgeBase &knowledge);
 

@@ -8,6 +8,7 @@
 #include "knowledge/knowledgebase.h"
 #include "remedy/changetext.h"
 #include "remedy/editor.h"
+#include "remedy/locate.h"
 #include "remedy/objectnames.h"
 #include "remedy/reverts.h"
 #include "state/apifields.h"

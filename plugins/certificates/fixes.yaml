@@ -1,32 +1,4 @@
 fixes:
-  reissue-etcd-server-certificate:
-    causes: [etcd-ca-mismatch, etcd-cert-san-missing]
-    if:
-      all:
-        - certificate.validity[{path.etcd-ca-cert}] is valid
-        - certificate.signer[{path.apiserver-etcd-client-cert}] is ok
-        - etcd.flag-name exists
-        - apiserver.image-version exists
-    title: Reissue the etcd serving certificate using the trusted etcd CA
-    effect: >-
-      etcd and the API server on this node restart. With a single control plane node, the API is unavailable during the
-      restart.
-    risk: high
-    downtime: 90
-    interrupts: [etcd, apiserver]
-    snapshotsEtcd: true
-    actions:
-      - run: !file reissue-etcd-server-certificate.sh
-        text: >-
-          Generate the certificate with kubeadm in a separate directory, using the name and addresses from the etcd
-          manifest, then install it.
-        check: '[ -s {path.etcd-ca-key} ] && command -v kubeadm >/dev/null'
-        touches: ['{path.etcd-server-cert}', '{path.etcd-server-key}']
-        seconds: 120
-      - restart-etcd
-      - restart-kube-apiserver
-    verify: control-plane-answers
-
   re-sign-etcd-certificates:
     causes: [etcd-cert-expired, apiserver-etcd-client-cert-expired]
     if: certificate.validity[{path.etcd-pki}/ca.pem] is valid

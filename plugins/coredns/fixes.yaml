@@ -23,17 +23,6 @@ fixes:
       - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-dns}}
     verify: external-names-resolve
 
-  recreate-coredns-pods:
-    causes: [coredns-resolver-outdated]
-    title: Recreate the CoreDNS pods with the current resolv.conf
-    effect: The CoreDNS pods are recreated, so DNS is unavailable for a few seconds.
-    risk: moderate
-    downtime: 10
-    interrupts: [coredns]
-    actions:
-      - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-dns}}
-    verify: external-names-resolve
-
 verifications:
   external-names-resolve:
     says: cluster DNS resolves external names

@@ -38,7 +38,7 @@ distributions:
       - kube-proxy.server
       - kube-proxy-kubeconfig-wrong
       # It rewrites the containerd config at each start.
-      - fix:use-local-sandbox-image
+      - fix:sandbox-image-missing-offline
     tried: live
     commands:
       - match: 'journalctl -u containerd --no-pager \|'

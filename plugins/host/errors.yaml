@@ -59,6 +59,10 @@ signatures:
     proof: {line: '^(?:User|Group|SupplementaryGroups)='}
     title: '{component} does not start: the user or group in its unit does not exist'
     object: {setting: User/Group, in: '{component}'}
+    repair:
+      changes:
+        - {setting: Service.User, in: '{component}', do: remove}
+        - {setting: Service.Group, in: '{component}', do: remove}
     why: >-
       systemd switches to the unit's user and group before running the binary. If either is missing, the unit fails with
       status 217/USER or 216/GROUP.
@@ -126,6 +130,8 @@ signatures:
     proof: {line: '^WatchdogSec='}
     title: 'systemd kills {component}: watchdog timeout'
     object: {setting: WatchdogSec, in: '{component}'}
+    # A later kubelet sends the heartbeat, so the watchdog kills it only when it hangs.
+    repair: {if: kubelet.version older than 1.32, setting: Service.WatchdogSec, in: '{component}', do: remove}
     why: >-
       With WatchdogSec set, systemd expects a heartbeat at that interval. The process is hung, or its version does not
       support the watchdog. The kubelet has supported it since 1.32.

@@ -30,48 +30,6 @@ fixes:
       stable: 20
       within: 180
 
-  kubelet-systemd-cgroup:
-    causes: [kubelet-cgroupfs-runtime-systemd, kubelet-docker-cgroup-mismatch]
-    if: runtime.cgroup-driver is systemd or runtime.docker-cgroup-driver is systemd
-    title: Switch the kubelet to the systemd cgroup driver
-    effect: The kubelet restarts and recreates its pods.
-    risk: moderate
-    downtime: 60
-    paths: ['{path.kubernetes}/*.d/*.conf', '{path.kubelet}/*.d/*.conf']
-    interrupts: [kubelet]
-    actions:
-      - edit: '{path.kubelet-config}'
-        format: yaml
-        text: 'Set cgroupDriver: systemd.'
-        changes:
-          - {set: [cgroupDriver], to: systemd}
-      - if: kubelet.drop-in-driver is cgroupfs
-        edit: '{file}'
-        format: yaml
-        text: Set the cgroup driver to systemd in the drop-in {file}, which overrides the main config.
-        changes:
-          - {set: [cgroupDriver], to: systemd}
-      - edit: '{path.kubelet-flags}'
-        format: lines
-        ifThere: true
-        changes:
-          - {replace: '--cgroup-driver=[^ \"'']*', with: --cgroup-driver=systemd}
-        text: Set --cgroup-driver to systemd in {path.kubelet-flags}, if present.
-      - edit: /etc/default/kubelet
-        format: lines
-        ifThere: true
-        changes:
-          - {replace: '--cgroup-driver=[^ \"'']*', with: --cgroup-driver=systemd}
-        text: Set --cgroup-driver to systemd in /etc/default/kubelet, if present.
-      - edit: /etc/sysconfig/kubelet
-        format: lines
-        ifThere: true
-        changes:
-          - {replace: '--cgroup-driver=[^ \"'']*', with: --cgroup-driver=systemd}
-        text: Set --cgroup-driver to systemd in /etc/sysconfig/kubelet, if present.
-      - restart-kubelet
-    verify: kubelet-answers
-
 facts:
   kubelet.drop-in-driver: {type: text, from: [kubelet.config], section: '*.conf', pattern: '^cgroupDriver: *"?(?P<value>\w+)'}
   # kubeadm names the etcd member after the node; Kubespray sets the kubelet name.

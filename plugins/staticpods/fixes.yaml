@@ -2,12 +2,8 @@ commands:
   cluster-data-is-served:
     run: !file cluster-data-is-served.sh
 
-  flag-is-unset:
-    run: |
-      flag_is_unset() {
-          name=$1; shift
-          ! grep -Eqs -e "^[^#]*--$name([^A-Za-z0-9_-]|\$)" "$@" || { echo "--$name is already set: choose one of the two values manually"; return 1; }
-      }
+  control-plane-is-up:
+    run: !file control-plane-is-up.sh
 
   kube:
     run: !file kube.sh

@@ -748,6 +748,10 @@
         <translation>Проблема, которую устраняет %1, сейчас не проявляется. Между падениями компонент может выглядеть исправным; повторная проверка займёт до %2 с.</translation>
     </message>
     <message>
+        <source>The diagnosis no longer ranks the cause of %1 first.</source>
+        <translation>Диагностика больше не ставит на первое место причину, которую устраняет %1.</translation>
+    </message>
+    <message>
         <source>The component is healthy, but some symptoms remain. Rechecking for up to %1 s.</source>
         <translation>Компонент исправен, но часть симптомов сохраняется. Повторная проверка займёт до %1 с.</translation>
     </message>

@@ -4,9 +4,10 @@
 // Tests pack fixes on the fixtures of their causes: each is offered at least once, with no unfilled
 // placeholders, and its commands are valid shell syntax.
 
+#include "core/fixing/confinement.h"
+#include "core/fixing/revision.h"
 #include "core/fixing/templates.h"
 #include "core/lists.h"
-#include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "fix/answers.h"
 #include "fix/edit/namededit.h"
@@ -14,6 +15,7 @@
 #include "match/matcher.h"
 #include "overview/overview.h"
 #include "pluginhost/pluginhost.h"
+#include "remedy/combinedfix.h"
 #include "report/report.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
@@ -84,7 +86,9 @@ void verifyFilledIn(const Fix &open)
     QVERIFY(!offered.node.isEmpty());
     for (const LocalizedText &sentence : sentences(offered)) {
         for (const char *language : {"en", "ru"}) {
-            const QString text = sentence.in(QString::fromLatin1(language));
+            // A question mark stands for a missing value, unless a pack has written it into one.
+            const QString text =
+                sentence.in(QString::fromLatin1(language)).remove(offered.changes.value(0).value);
             QVERIFY2(!text.contains(QLatin1Char('?')), qPrintable(text));
         }
     }
@@ -134,6 +138,8 @@ private slots:
     void initTestCase();
     void isOffered_data();
     void isOffered();
+    void aRepairIsOffered_data();
+    void aRepairIsOffered();
     void isOfferedForVariant_data();
     void isOfferedForVariant();
     void aDifferenceIsReverted_data();
@@ -159,6 +165,7 @@ private:
 
     PluginHost m_plugins;
     mutable std::map<QString, PluginHost> m_failingReaders; ///< by the text of their pack
+    mutable QHash<QString, QVector<CauseVerdict>> m_causesByFixture;
     std::unique_ptr<DiagnosisEngine> m_diagnostician;
 };
 
@@ -180,7 +187,7 @@ void TestFixes::isOffered_data()
     }
 }
 
-/// Searches the cause's failing fixtures whose names match the glob `form`.
+/// Searches the cause's failing fixtures whose names match the glob `form`. `fix` is an ID or a revision.
 void TestFixes::offersOf(const QString &cause, const QString &form, const QString &fix,
                          QVector<Fix> *offers) const
 {
@@ -189,12 +196,15 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
     const QString names = isDerived ? cause.section(QLatin1Char('.'), 1) + QLatin1String("*.case") : form;
     for (QDirIterator files(directory, {names}, QDir::Files, QDirIterator::Subdirectories);
          files.hasNext();) {
-        const auto fixture = readCaseFixture(files.next());
-        QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
-        const Diagnosis diagnosis = m_diagnostician->diagnose(*fixture);
-        for (const CauseVerdict &verdict : diagnosis.causes) {
+        const QString file = files.next();
+        if (!m_causesByFixture.contains(file)) {
+            const auto fixture = readCaseFixture(file);
+            QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
+            m_causesByFixture.insert(file, m_diagnostician->diagnose(*fixture).causes);
+        }
+        for (const CauseVerdict &verdict : m_causesByFixture.value(file)) {
             for (const Fix &offered : verdict.fixes + verdict.laterParts) {
-                if (verdict.id == cause && offered.id == fix) {
+                if (verdict.id == cause && (offered.id == fix || offered.revisions.contains(fix))) {
                     offers->append(offered);
                 }
             }
@@ -251,6 +261,38 @@ void TestFixes::isOffered()
             QVERIFY2(action.unit.section(QLatin1String("static-pod:"), 1).contains(staticPod),
                      qPrintable(action.unit));
         }
+    }
+}
+
+void TestFixes::aRepairIsOffered_data()
+{
+    QTest::addColumn<QString>("cause");
+    QTest::addColumn<QString>("revision");
+    const auto addRows = [](const QString &cause, const auto &rule) {
+        for (const RepairRule &repair : rule.repairs) {
+            QTest::addRow("%s %d", qPrintable(rule.id), int(&repair - rule.repairs.constData()))
+                << cause << revisionOf(rule.id, mapped(repair.changes, &ChangeRule::change));
+        }
+    };
+    for (const CauseRule &cause : m_plugins.knowledge().causes()) {
+        addRows(cause.id, cause);
+    }
+    for (const ErrorPattern &pattern : m_plugins.knowledge().errorPatterns()) {
+        addRows(QLatin1String("derived.kubelet.") + pattern.id, pattern);
+    }
+}
+
+void TestFixes::aRepairIsOffered()
+{
+    QFETCH(const QString, cause);
+    QFETCH(const QString, revision);
+    QVector<Fix> offers;
+    offersOf(cause, QStringLiteral("sick*.case"), revision, &offers);
+    QVERIFY2(!offers.isEmpty(), "in none of its fixtures");
+    for (const Fix &offer : std::as_const(offers)) {
+        verifyFilledIn(offer);
+        QVERIFY(!undeclaredPath(offer));
+        QCOMPARE(offer.changes.first().source, ValueSource::Rule);
     }
 }
 
@@ -359,7 +401,7 @@ void TestFixes::anObjectGetsTheFixForItsKind_data()
     row("{sysctl: vm.max_map_count, expected: '262144'}", "set-vm-max-map-count",
         "/etc/sysctl.d/zz-gordian-vm.max_map_count.conf");
     row("{module: overlay, expected: present}", "set-overlay", "/etc/modules-load.d/gordian-overlay.conf");
-    row("{unit: iscsid, expected: running}", "set-iscsid", "iscsid");
+    row("{unit: iscsid, expected: running}", "start-iscsid", "iscsid");
     row("{flag: --snapshot-count, in: /etc/kubernetes/manifests/etcd.yaml}", "set-snapshot-count",
         "/etc/kubernetes/manifests/etcd.yaml");
     row("{setting: maxPods, in: /var/lib/kubelet/config.yaml}", "set-maxpods", "kubelet");
@@ -498,7 +540,9 @@ void TestFixes::clearsWhatItsProofShows()
 {
     QStringList left;
     for (const QString &file : caseFiles(QStringLiteral("sick*.case"))) {
-        if (!QFileInfo(file).dir().exists(QStringLiteral("fix.yaml"))) {
+        const QDir directory = QFileInfo(file).dir();
+        const CauseRule *rule = m_plugins.knowledge().cause(directory.dirName());
+        if (!directory.exists(QStringLiteral("fix.yaml")) && (!rule || rule->repairs.isEmpty())) {
             continue;
         }
         const Diagnosis diagnosis = m_diagnostician->diagnose(readCaseFixture(file).value());
@@ -589,10 +633,10 @@ void TestFixes::isOfferedForVariant_data()
                                                   << "allow-cluster-traffic-until-reboot";
     QTest::newRow("etcd's key") << "control-plane-file-missing"
                                 << "sick.case"
-                                << "reissue-component-certificate";
+                                << "regenerate-server-crt";
     QTest::newRow("a client's certificate") << "control-plane-file-missing"
                                             << "sick-client.case"
-                                            << "reissue-component-certificate";
+                                            << "regenerate-apiserver-etcd-client-crt";
     QTest::newRow("a deleted kubelet configuration") << "kubelet-config-invalid"
                                                      << "sick-2.case"
                                                      << "regenerate-config-yaml";

@@ -5,10 +5,10 @@
 
 #include "casefile/casestore.h"
 #include "core/lists.h"
-#include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "diagnose/vertices.h"
 #include "pluginhost/pluginhost.h"
+#include "remedy/combinedfix.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"
 #include "support/sourcetree.h"

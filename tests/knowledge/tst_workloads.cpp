@@ -271,7 +271,7 @@ void TestWorkloads::aMessageFillsNoFix()
             QVERIFY2(!textOf(fix).contains(u"T3NANT"), qPrintable(fix.id));
         }
     }
-    QVERIFY2(offered.contains(u"set-image"_s) && offered.contains(u"set-target-port"_s),
+    QVERIFY2(offered.contains(u"set-image"_s) && offered.contains(u"set-targetport"_s),
              qPrintable(offered.join(u' ')));
 }
 

@@ -11,8 +11,10 @@
 #include "cli/proposalreview.h"
 #include "cli/typedchanges.h"
 #include "core/lists.h"
+#include "core/vertexstate.h"
 #include "fix/transcript.h"
 #include "remedy/changetext.h"
+#include "remedy/offers.h"
 #include "remedy/remedy.h"
 #include "report/summary/fixruntranscript.h"
 #include "report/summary/narrative.h"
@@ -98,7 +100,7 @@ FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation,
                        const Phrases &phrases)
     : NodeCommand(arguments, investigation, terminal, phrases),
       m_fixRunner(investigation, defaultJournalDirectory()),
-      m_session(investigation, m_fixRunner, FixSession::Scope::AllFixes)
+      m_session(investigation, m_fixRunner)
 {
     connect(&m_session, &FixSession::diagnosisRequested, this,
             [this] { m_investigation.collect(m_questions.collectOptions()); });
@@ -298,6 +300,10 @@ void FixCommand::makePlan()
                      {CliText::tr("No automated fix is available. No changes were made.")}, m_terminal,
                      m_phrases);
         end(withReports(exitCodeFor(m_investigation.diagnosis(), m_arguments.failOn)));
+    } else if (const auto earlier = earlierOffer()) {
+        m_terminal.say(CliText::tr("The diagnosis no longer ranks the cause of %1 first.")
+                           .arg(Terminal::harmless(m_arguments.fix)));
+        reportPlanning(m_fixRunner.plan(*earlier, earlier->fixes.first()));
     } else if (causeMayStillAppear()) {
         diagnoseAgain();
     } else {
@@ -306,6 +312,18 @@ void FixCommand::makePlan()
         m_terminal.print(rankedCauseLines(m_investigation.diagnosis(), m_phrases));
         end(ExitCode::UsageOrInternal);
     }
+}
+
+/// Only while something is wrong. A hash covers the cause too, so with one it first gets time to come back.
+std::optional<CauseVerdict> FixCommand::earlierOffer() const
+{
+    const Diagnosis &now = m_investigation.diagnosis();
+    const bool isDue = m_arguments.yes.isEmpty() || (m_causeDeadline && m_causeDeadline->hasExpired());
+    return isDue && isIdOfChange(m_arguments.fix)
+            && std::ranges::any_of(now.findings, isFaulty, &Finding::health)
+        ? outrankedOffer(m_arguments.fix, now,
+                         RemedyContext::of(m_investigation.currentCase(), now, m_investigation.knowledge()))
+        : std::nullopt;
 }
 
 /// With a hash, the user has seen it already.

@@ -7,6 +7,7 @@
 
 #include "core/fault.h"
 
+#include <QStringList>
 #include <QVector>
 
 #include <array>
@@ -50,6 +51,12 @@ inline QLatin1String nameOf(Operation operation)
     return QLatin1String(kOperationNames.at(std::size_t(operation)));
 }
 
+/// Whether it needs a value.
+inline bool takesValue(Operation operation)
+{
+    return operation != Operation::Remove && operation <= Operation::Mode;
+}
+
 inline QLatin1String nameOf(ValueSource source)
 {
     return QLatin1String(kValueSourceNames.at(std::size_t(source)));
@@ -74,6 +81,14 @@ struct Change {
     }
 
     friend bool operator==(const Change &, const Change &) = default;
+};
+
+/// What a diagnosis knows about the right state of its objects, as one plan.
+struct KnownRepair {
+    QVector<Change> changes; ///< remedy/locate.h finds the files and full names of their settings
+    QString revision = {}; ///< of its rule (core/fixing/revision.h); empty if there is none
+    QStringList pathValues = {}; ///< as in Fix
+    bool needsDecision = false; ///< its one change has no value, or one that the operator must confirm
 };
 
 /// The object of a cause, for the operator to decide about.

@@ -16,17 +16,37 @@ static void initTestedFixes()
 
 namespace gordian {
 
-QString revisionOf(const Fix &fix)
+namespace {
+
+QString withDigest(const QString &id, const QStringList &texts)
 {
     constexpr int kDigits = 10;
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    const auto add = [&](const QString &text) { hash.addData(text.toUtf8().append('\0')); };
-    for (Action action : fix.actions) {
-        add(action.verb + QString::number(int(action.kind)));
-        rewriteTemplates(action, add);
+    for (const QString &text : texts) {
+        hash.addData(text.toUtf8().append('\0'));
     }
-    add(fix.verification.command);
-    return fix.id + u'@' + QLatin1String(hash.result().toHex().left(kDigits));
+    return id + u'@' + QLatin1String(hash.result().toHex().left(kDigits));
+}
+
+} // namespace
+
+QString revisionOf(const Fix &fix)
+{
+    QStringList texts;
+    for (Action action : fix.actions) {
+        texts << action.verb + QString::number(int(action.kind));
+        rewriteTemplates(action, [&](const QString &text) { texts << text; });
+    }
+    return withDigest(fix.id, texts << fix.verification.command);
+}
+
+QString revisionOf(const QString &cause, const QVector<Change> &changes)
+{
+    QStringList texts;
+    for (const Change &each : changes) {
+        texts << nameOf(each.operation) << each.object.name << each.object.in << each.value;
+    }
+    return withDigest(cause, texts);
 }
 
 bool isUntested(const Fix &fix)

@@ -11,6 +11,8 @@ namespace gordian {
 /// "ID@DIGEST", for a fix as its pack has it. It changes with any action or the verification, but not with a
 /// text.
 QString revisionOf(const Fix &fix);
+/// The same for the changes that repair a cause, as its pack has them.
+QString revisionOf(const QString &cause, const QVector<Change> &changes);
 
 /// Whether some part of it has not brought a lab cluster back to health in its current revision. False for a
 /// plan that is no pack's fix, such as a recovery.

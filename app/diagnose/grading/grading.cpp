@@ -4,7 +4,6 @@
 
 #include "core/lists.h"
 #include "core/text/glob.h"
-#include "diagnose/combinedfix.h"
 #include "diagnose/facts/evidenceset.h"
 #include "diagnose/grading/candidate.h"
 #include "diagnose/grading/causalchain.h"
@@ -43,7 +42,7 @@ bool sharesOnlyAPart(const QString &object, const Candidate &traced)
 /// Whether `later` names a field of the object that `first` only names, and unlike it has a fix.
 bool fixesSameObject(const CauseVerdict &first, const CauseVerdict &later)
 {
-    return first.fixes.isEmpty() && first.recovery.isEmpty() && !later.fixes.isEmpty()
+    return !first.hasRepair() && first.recovery.isEmpty() && later.hasRepair()
         && later.fault.object.kind == ObjectKind::ApiField && later.confidence == Confidence::Confirmed
         && !first.fault.object.name.isEmpty()
         && later.fault.object.in.section(u' ', -1) == first.fault.object.name;
@@ -560,11 +559,6 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
         std::swap(causes[0].outrankedBy, causes[1].outrankedBy);
         causes[1].outrankedBy = Precedence::Order;
     }
-    offerCombinedFixes(m_diagnosis.causes, [&](qsizetype one, qsizetype other) {
-        return std::ranges::any_of(m_selected.at(one).explained, [&](const Symptom *each) {
-            return each->isDown() && m_selected.at(other).explained.contains(each);
-        });
-    });
     return findings;
 }
 

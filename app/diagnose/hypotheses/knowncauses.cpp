@@ -5,6 +5,7 @@
 #include "core/text/glob.h"
 #include "diagnose/fixes.h"
 #include "diagnose/hypotheses/onetenant.h"
+#include "diagnose/repairs.h"
 #include "diagnose/vertices.h"
 
 #include <algorithm>
@@ -325,7 +326,10 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.steps =
         textRenderer().fillSteps(m_rule.steps, m_rule.id, m_node, m_rule.component,
                                  reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
-    verdict.fixes = result.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
+    if (!result.isCircumstantial) {
+        verdict.fixes = fixesFor(m_eval, verdict, m_evidenceSet);
+        verdict.repair = repairFor(m_eval, verdict, m_rule.id, m_rule.repairs, m_evidenceSet);
+    }
     recommendRecovery(m_eval, m_rule, m_evidenceSet, verdict);
     verdict.decidedBy = result.isObserved() ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;

@@ -213,6 +213,7 @@ std::optional<ObjectCauses::Group> ObjectCauses::groupOf(const kube::Failure &fa
     verdict.fault = pattern.objects.isEmpty() ? faultOfProblem(problem) : verdict.fault;
     verdict.fault.related.clear();
     verdict.fixes.clear();
+    verdict.repair = {};
     group.machine =
         std::ranges::any_of(verdict.steps, leadsToNode) ? match->operands.value(u"address"_s) : QString();
     verdict.steps.removeIf(
@@ -307,6 +308,9 @@ void ObjectCauses::addSymptoms(QVector<Symptom> &symptoms)
         CauseVerdict &verdict = group.hypothesis.verdict;
         if (group.isGraded && group.hasCause()) {
             verdict.fixes = fixesForProblem(m_eval, verdict, group.match.operands);
+            verdict.repair = facts.isQueried(m_source) ? repairOf(*m_store, group.failures.first().problem)
+                                                       : KnownRepair();
+            verdict.repair.needsDecision |= !verdict.fixes.isEmpty(); // which knows what else it takes
         }
         verdict.id = ids.of(verdict.id, verdict.fault.object.name + u' ' + verdict.fault.object.in);
         for (Fix &fix : verdict.fixes) { // so that --fix names one object
@@ -358,7 +362,7 @@ void ObjectCauses::propose(const QVector<Symptom> &symptoms, QVector<Hypothesis>
                 && (facts.isPasted(each.verdict.node) ? m_coverage.pods > 0
                                                       : citesWorkload(cited, failure.subject.path()));
         };
-        return each.rule && each.verdict.fixes.isEmpty() && std::ranges::any_of(m_groups, replacesIt);
+        return each.rule && !each.verdict.hasRepair() && std::ranges::any_of(m_groups, replacesIt);
     });
     for (const Group &group : m_groups) {
         if (group.isGraded && group.hasCause()) {

@@ -104,6 +104,33 @@ QMap<QString, QString> operandsOf(const kube::Store &store, const kube::Failure 
     return values;
 }
 
+KnownRepair repairOf(const kube::Store &store, const kube::Problem &problem)
+{
+    const QString path = editablePath(store, problem);
+    if (!path.startsWith(u"spec.")) {
+        return {};
+    }
+    Json::json_pointer place;
+    for (const QString &key : path.split(u'.')) {
+        place /= key.toStdString();
+    }
+    const Json &object = store.find(problem.culprit)->json();
+    const bool isOfKey =
+        object.contains(place) && object.at(place).is_object() && !problem.replacement.isEmpty();
+    place = isOfKey ? place / problem.detail.toStdString() : place;
+    if (!object.contains(place) || object.at(place).is_structured()) {
+        return {};
+    }
+    const ObjectRef field{ObjectKind::ApiField,
+                          isOfKey ? QString(problem.field + u'.' + problem.detail) : problem.field,
+                          problem.culprit.text()};
+    const QString current = isOfKey ? jsonText(object.at(place)) : problem.actual;
+    // Only the operator knows whether a workload was stopped on purpose.
+    return {.changes = {{{}, field, Operation::Set, problem.replacement, current, ValueSource::Rule}},
+            .needsDecision = isOfKey || problem.replacement.isEmpty()
+                || problem.replacement != problem.expected || problem.field == u"spec.replicas"};
+}
+
 QVector<Evidence> proofOf(const FactStore &facts, const kube::Problem &problem)
 {
     const Artifact &artifact = *facts.investigated().artifact(facts.objectSource(), kObjectsProbe);

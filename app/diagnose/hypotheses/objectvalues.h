@@ -16,6 +16,9 @@ namespace gordian {
 /// never part of a message, and none begins like an option.
 QMap<QString, QString> operandsOf(const kube::Store &store, const kube::Failure &failure);
 
+/// The change of its field, if that has a single value.
+KnownRepair repairOf(const kube::Store &store, const kube::Problem &problem);
+
 QVector<Evidence> proofOf(const FactStore &facts, const kube::Problem &problem);
 
 /// The last lines that the failing container wrote; nullopt if its log was not collected.

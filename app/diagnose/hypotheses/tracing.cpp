@@ -6,6 +6,7 @@
 #include "diagnose/fixes.h"
 #include "diagnose/hypotheses/dependencies.h"
 #include "diagnose/logs/instance.h"
+#include "diagnose/repairs.h"
 #include "diagnose/vertices.h"
 
 #include <QRegularExpression>
@@ -281,6 +282,7 @@ Hypothesis hypothesisFromLine(RuleEvaluator &eval, const QString &node, const QS
     EvidenceSet groups;
     groups.supply("match", line.groups);
     verdict.fixes = fixesFor(eval, verdict, groups);
+    verdict.repair = repairFor(eval, verdict, pattern.id, pattern.repairs, groups);
     return result;
 }
 

@@ -43,9 +43,9 @@ LocalizedText untilReboot()
 
 } // namespace
 
-StepsOrMistake forUnit(const Change &change, const ChangeSite & /*site*/)
+StepsOrMistake forUnit(const Change &change, const ChangeSite &site)
 {
-    const QString &unit = change.object.name;
+    const QString unit = effectiveUnit(change.object.name, site.distribution);
     const bool isPod = unit.startsWith(u"static-pod:");
     if (!matches(unit, R"((?:static-pod:)?[A-Za-z0-9][A-Za-z0-9_@.-]*)")
         || (isPod && change.operation != Operation::Restart)) {

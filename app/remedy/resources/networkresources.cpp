@@ -183,6 +183,10 @@ StepsOrMistake forRule(const Change &change, const ChangeSite &site)
     }
     const bool blocks =
         matches(change.object.name, R"(.*\b(?:DROP|REJECT|drop|reject|prohibit|blackhole|unreachable)\b.*)");
+    // So may the table or chain that it leads to.
+    const bool mayBlock = matches(
+        change.object.name,
+        R"(.* (?:lookup (?!main|local|default)|jump |goto |-[jg] (?!(?:ACCEPT|RETURN|LOG|[SD]NAT|MASQUERADE|REDIRECT|NOTRACK|CT|MARK)\b)).*)");
     const bool accepts = matches(change.object.name, R"(.*\b(?:ACCEPT|accept)\b.*)");
     const QChar first = change.object.name.front();
     return (first == u'-'         ? iptablesRule(change, site)
@@ -194,6 +198,10 @@ StepsOrMistake forRule(const Change &change, const ChangeSite &site)
                     "Traffic that is blocked now gets through, from every source that the rule covers.",
                     "Трафик, который сейчас блокируется, начнёт проходить от всех источников, которых "
                     "касается правило.");
+            } else if (change.operation == Operation::Remove && mayBlock) {
+                steps.actions.first().risk =
+                    bilingual("Traffic that its table or chain blocks now gets through.",
+                              "Трафик, который сейчас блокирует его таблица или цепочка, начнёт проходить.");
             }
             return steps;
         });

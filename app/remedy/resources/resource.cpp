@@ -74,11 +74,6 @@ LocalizedText unsupportedOperation(ObjectKind kind, const QString &operation)
         {{u"kind"_s, nameOf(kind)}, {u"operation"_s, operation}, {u"names"_s, names.join(u", ")}});
 }
 
-bool takesValue(Operation operation)
-{
-    return operation != Operation::Remove && operation <= Operation::Mode;
-}
-
 StepsOrMistake stepsFor(const Change &change, const ChangeSite &site)
 {
     constexpr qsizetype kMaxNameLength = 1000;

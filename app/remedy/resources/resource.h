@@ -34,8 +34,6 @@ QVector<ObjectKind> changeableKinds();
 /// Empty if the kind cannot be changed.
 QVector<Operation> operationsOn(ObjectKind kind);
 LocalizedText unsupportedOperation(ObjectKind kind, const QString &operation);
-/// Whether it needs a value.
-bool takesValue(Operation operation);
 
 StepsOrMistake stepsFor(const Change &change, const ChangeSite &site);
 

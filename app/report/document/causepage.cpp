@@ -9,6 +9,7 @@
 #include "knowledge/expressions.h"
 #include "knowledge/objectfixes.h"
 #include "knowledge/runbookindex.h"
+#include "remedy/changetext.h"
 #include "report/document/distributionpage.h"
 
 #include <QRegularExpression>
@@ -134,6 +135,22 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
     return found;
 }
 
+/// One for each of its repairs, or else for each object whose right state it names.
+QVector<QVector<Change>> repairsOf(const CauseRule &cause)
+{
+    QVector<QVector<Change>> repairs = mapped(
+        cause.repairs, [](const RepairRule &each) { return mapped(each.changes, &ChangeRule::change); });
+    for (const ObjectRule &each : repairs.isEmpty() ? cause.objects : QVector<ObjectRule>()) {
+        const Fault &fault = each.fault;
+        const ObjectKind kind = fault.object.kind;
+        if (!fault.expected.isEmpty()
+            && (kind == ObjectKind::Unit || kind == ObjectKind::Sysctl || kind == ObjectKind::Module)) {
+            repairs.append({{{}, fault.object, Operation::Set, fault.expected}});
+        }
+    }
+    return repairs;
+}
+
 class Page {
 public:
     Page(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
@@ -225,6 +242,16 @@ private:
         for (const Fix &fix : fixesOf(m_cause, m_knowledge)) {
             lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
                          .arg(fix.id, said(fix.title), said(fix.effect), m_phrases.risk(fix.risk));
+        }
+        QStringList repairs;
+        for (const QVector<Change> &changes : repairsOf(m_cause)) {
+            QStringList titles = mapped(changes, [this](const Change &each) { return said(titleOf(each)); });
+            titles.removeDuplicates();
+            repairs << QStringLiteral("- %1.\n").arg(titles.join(u". "));
+        }
+        repairs.removeDuplicates();
+        if (!repairs.isEmpty() && (lines.isEmpty() || !m_cause.repairs.isEmpty())) {
+            lines += repairs.join(QString()) + QLatin1String("\n      gordianctl fix plan NODE\n\n");
         }
         return lines.isEmpty()
             ? lines

@@ -75,10 +75,20 @@ public:
 
     bool isOwn(const QString &id) const { return isNamedAfter(m_targetDistro, id); }
 
-    template <typename Rule> QString count(const QVector<Rule> &rules) const
+    template <typename Rule> qsizetype count(const QVector<Rule> &rules) const
     {
-        return QString::number(
-            std::ranges::count_if(rules, [this](const Rule &each) { return applies(each); }));
+        return std::ranges::count_if(rules, [this](const Rule &each) { return applies(each); });
+    }
+
+    /// The packs' own, and the causes that have a repair.
+    QString countOfFixes() const
+    {
+        const auto isRepaired = [this](const CauseRule &cause) {
+            return !cause.repairs.isEmpty() && applies(cause)
+                && !anyGlobMatches(m_targetDistro.exemptions, QLatin1String("fix:") + cause.id);
+        };
+        return QString::number(count(m_knowledge.fixes())
+                               + std::ranges::count_if(m_knowledge.causes(), isRepaired));
     }
 
 private:
@@ -191,10 +201,10 @@ QString distributionPage(const KnowledgeBase &knowledge, const Phrases &phrases)
     QStringList reportedInfo; // a server covers its agents
     for (const Distribution &there : knowledge.distributions()) {
         const Reach reach(knowledge, there);
-        table +=
-            QStringLiteral("| %1 (`%2`) | %3 | %4 | %5 | %6 |\n")
-                .arg(there.name, there.id, reach.count(knowledge.checks()), reach.count(knowledge.causes()),
-                     reach.count(knowledge.fixes()), testStatusText(there, phrases));
+        table += QStringLiteral("| %1 (`%2`) | %3 | %4 | %5 | %6 |\n")
+                     .arg(there.name, there.id, QString::number(reach.count(knowledge.checks())),
+                          QString::number(reach.count(knowledge.causes())), reach.countOfFixes(),
+                          testStatusText(there, phrases));
         sections += reportedInfo.contains(there.name) ? QString() : sectionOf(there, knowledge, phrases);
         reportedInfo.append(there.name);
     }

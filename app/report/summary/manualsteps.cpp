@@ -197,7 +197,7 @@ std::optional<Fix> fixToSpellOut(const CauseVerdict &cause, const Case &investig
     }
     const QVector<Fix> parts = cause.partsOf(cause.fixes.first());
     const auto own = std::ranges::find(parts, cause.node, &Fix::node);
-    if (!first.changes.isEmpty() && first.options.isEmpty()) {
+    if (!first.changes.isEmpty() && first.trial != Trial::None && first.options.isEmpty()) {
         Fix fix = own == parts.cend() ? first : *own;
         // That is only for the automatic rollback.
         fix.actions.removeIf([](const Action &each) {

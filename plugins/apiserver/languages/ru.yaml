@@ -220,11 +220,6 @@ texts:
     ru: Время запуска API-сервера неизвестно
   - en: API server rejects its own loopback certificate
     ru: API-сервер отклоняет собственный loopback-сертификат
-  - en: Restart the API server to regenerate its loopback certificate
-    ru: Перезапустить API-сервер для перевыпуска loopback-сертификата
-  - en: >-
-      The API server on this node restarts. With a single control plane node, the API is unavailable during the restart.
-    ru: API-сервер на этом узле перезапустится. Если узел control plane один, API на это время будет недоступен.
   - en: API server liveness probe uses the wrong port
     ru: Неверный порт в liveness-пробе API-сервера
   - en: >-
@@ -356,12 +351,6 @@ texts:
     ru: Убедитесь, что API-сервер отвечает.
   - en: Add the flags to the ClusterConfiguration (apiServer.extraArgs) so they persist across upgrades.
     ru: Добавьте флаги в ClusterConfiguration (apiServer.extraArgs), чтобы они сохранились при обновлении.
-  - en: Add the service account token flags with kubeadm defaults
-    ru: Добавить флаги токенов сервисных аккаунтов со стандартными значениями kubeadm
-  - en: Set --service-account-issuer using the cluster domain.
-    ru: Задайте --service-account-issuer с доменом кластера.
-  - en: Set --service-account-signing-key-file.
-    ru: Задайте --service-account-signing-key-file.
   - en: Bootstrap token has expired
     ru: Истёк bootstrap-токен
   - en: 'The cluster that {node} belongs to has no bootstrap tokens left: nodes joining with an old token are rejected'

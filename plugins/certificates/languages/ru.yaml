@@ -126,9 +126,6 @@ texts:
     ru: Несоответствие SAN в сертификате другого сервера (не API-сервера)
   - en: Reissue the API server certificate to add the missing SANs
     ru: Перевыпустить сертификат API-сервера, добавив недостающие SAN
-  - en: >-
-      The API server on this node restarts. With a single control plane node, the API is unavailable during the restart.
-    ru: API-сервер на этом узле перезапустится. Если узел control plane один, API на это время будет недоступен.
   - en: the API server responds at every address used in the kubeconfigs
     ru: API-сервер отвечает по всем адресам из файлов kubeconfig
   - en: Cluster CA was replaced
@@ -237,16 +234,10 @@ texts:
     ru: >-
       Передайте kubeadm флаг --config или --control-plane-endpoint, если кластер создавался с ними: в новый файл
       записывается адрес сервера.
-  - en: Set the cluster CA in the component's kubeconfig
-    ru: Записать CA кластера в kubeconfig компонента
-  - en: The component restarts; the API stays available.
-    ru: Компонент перезапустится; API останется доступен.
   - en: Restart kube-scheduler.
     ru: Перезапустите kube-scheduler.
   - en: Restart kube-controller-manager.
     ru: Перезапустите kube-controller-manager.
-  - en: the components are running, and API requests with their kubeconfigs succeed
-    ru: компоненты работают, и запросы к API с их kubeconfig проходят
   - en: Control plane was not restarted after certificate renewal
     ru: Control plane не перезапущен после обновления сертификатов
   - en: The API server or etcd on {node} still serves an expired certificate, although its certificate file is valid
@@ -275,10 +266,6 @@ texts:
     ru: Расхождений между сертификатами на портах и на диске не найдено
   - en: 'kubeadm: certificates on disk were issued recently'
     ru: 'kubeadm: сертификаты на диске выпущены недавно'
-  - en: Restart the components that still use the old certificates
-    ru: Перезапустить компоненты, использующие старые сертификаты
-  - en: Restart etcd and the control plane to load the renewed certificates
-    ru: Перезапустить etcd и control plane для загрузки обновлённых сертификатов
   - en: >-
       etcd and the API server on this node restart. With a single control plane node, the API is unavailable during the
       restart.
@@ -432,12 +419,8 @@ texts:
     ru: Перезапустите kubelet и убедитесь, что узел перешёл в Ready.
   - en: Running pods are not affected
     ru: Работающие поды не затрагиваются
-  - en: Set the current CA in kubelet.conf
-    ru: Записать текущий CA в kubelet.conf
   - en: The kubelet restarts; containers keep running.
     ru: kubelet перезапустится; контейнеры продолжат работать.
-  - en: the kubelet is running, and API requests with its kubeconfig succeed
-    ru: kubelet работает, и запросы к API с его kubeconfig проходят
   - en: PKI directory was replaced while pods were running
     ru: Каталог PKI заменён во время работы подов
   - en: 'A control plane container on {node} cannot open its certificates: it still mounts the deleted directory'
@@ -468,8 +451,6 @@ texts:
     ru: Процесс не может открыть файл сертификата
   - en: etcd exited because it could not open a certificate file
     ru: 'etcd завершился: не удалось открыть файл сертификата'
-  - en: Restart the control plane to pick up the current certificate files
-    ru: Перезапустить control plane для загрузки актуальных файлов сертификатов
   - en: Service account key pair mismatch
     ru: Открытый ключ для токенов сервисных аккаунтов не соответствует закрытому
   - en: The public key sa.pub on {node} does not match sa.key
@@ -1071,13 +1052,6 @@ texts:
     ru: Сертификаты и адреса серверов в kubeconfig
   - en: Certificates served on TLS ports
     ru: Сертификаты на TLS-портах
-  - en: Reissue the etcd serving certificate using the trusted etcd CA
-    ru: 'Перевыпустить серверный сертификат etcd, подписав его доверенным CA etcd'
-  - en: >-
-      Generate the certificate with kubeadm in a separate directory, using the name and addresses from the etcd
-      manifest, then install it.
-    ru: >-
-      Создайте сертификат через kubeadm в отдельном каталоге, взяв имя и адреса из манифеста etcd, затем установите его.
   - en: Re-sign the expired etcd certificates with the etcd CA
     ru: Переподписать истёкшие сертификаты etcd с помощью CA etcd
   - en: Restart etcd.
@@ -1172,8 +1146,6 @@ texts:
     ru: 'Сертификаты control plane на {node} истекли {certificate.not-after}'
   - en: 'A control plane certificate on disk has expired'
     ru: 'Истёк сертификат control plane на диске'
-  - en: 'Renew the certificates with the current date'
-    ru: 'Перевыпустить сертификаты с текущей датой'
   - en: 'Kubeconfig of the login account'
     ru: 'Kubeconfig учётной записи для входа'
   - en: 'kubectl has no kubeconfig: {certificates.operator-file} was removed after kubectl last worked'

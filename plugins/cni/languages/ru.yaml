@@ -709,14 +709,6 @@ texts:
     ru: В runtime задан нестандартный каталог CNI-плагинов
   - en: The output lists the binaries in /opt/cni/bin
     ru: В выводе есть список файлов из /opt/cni/bin
-  - en: Point containerd to the CNI binaries in {cni.outside-directory}
-    ru: Указать в containerd каталог CNI-плагинов {cni.outside-directory}
-  - en: containerd restarts; containers keep running. Pods waiting for the network start.
-    ru: containerd перезапустится; контейнеры продолжат работать. Поды, ожидающие сеть, запустятся.
-  - en: Set bin_dir in the containerd configuration.
-    ru: Задайте bin_dir в конфигурации containerd.
-  - en: Set bin_dirs in the containerd configuration.
-    ru: Задайте bin_dirs в конфигурации containerd.
   - en: CNI configuration directory mismatch (conf_dir)
     ru: Не совпадает каталог конфигурации CNI (conf_dir)
   - en: 'The runtime on {node} reads {cni.conf-dir}, but the CNI configuration is elsewhere'
@@ -743,10 +735,6 @@ texts:
       исправьте hostPath в DaemonSet плагина. Затем перезапустите runtime.
   - en: Verify that the runtime reports NetworkReady as true.
     ru: Убедитесь, что NetworkReady у runtime равен true.
-  - en: Point containerd to the actual CNI configuration directory
-    ru: 'Указать в containerd каталог, где лежит конфигурация CNI'
-  - en: Set conf_dir = "/etc/cni/net.d".
-    ru: Задайте conf_dir = "/etc/cni/net.d".
   - en: Invalid CNI configuration
     ru: Некорректная конфигурация CNI
   - en: '{cni.winner} on {node} is invalid'
@@ -789,12 +777,8 @@ texts:
     ru: 'Добавьте "cniVersion": "0.3.1" в исходный ConfigMap (например, kube-flannel-cfg) и пересоздайте поды агента.'
   - en: The pod network configuration is rewritten on every node
     ru: Конфигурация сети подов перезапишется на всех узлах
-  - en: Add cniVersion to the CNI configuration
-    ru: Добавить cniVersion в конфигурацию CNI
   - en: Running workloads are not interrupted; pods waiting for the network start.
     ru: Запущенные поды продолжат работать; поды, ожидающие сеть, запустятся.
-  - en: Set cniVersion to 0.3.1, which all plugins in use support.
-    ru: 'Задайте cniVersion 0.3.1: эту версию поддерживают все используемые плагины.'
   - en: CNI configuration is missing
     ru: Отсутствует конфигурация CNI
   - en: '{node} has no pod network: the CNI configuration directory is empty'
@@ -958,10 +942,6 @@ texts:
       агент перезаписывает.
   - en: Requires restarting the agent pods
     ru: Потребуется перезапуск подов агента
-  - en: Lower cniVersion in the CNI config to {cni.newest-supported}
-    ru: Понизить cniVersion в конфигурации CNI до {cni.newest-supported}
-  - en: Set cniVersion to the latest version the plugin supports.
-    ru: Укажите в cniVersion последнюю версию, которую поддерживает плагин.
   - en: containerd no longer detects changes in the CNI config directory
     ru: containerd перестал отслеживать каталог конфигурации CNI
   - en: '{cni.winner} on {node} exists and is valid, but containerd has not loaded it'
@@ -998,8 +978,6 @@ texts:
     ru: Runtime перестал отслеживать каталог конфигурации CNI
   - en: CNI config directory was deleted
     ru: Каталог конфигурации CNI был удалён
-  - en: Restart containerd so that it watches the CNI config directory again
-    ru: 'Перезапустить containerd, чтобы он снова отслеживал каталог конфигурации CNI'
   - en: Dual-stack CIDRs are not configured
     ru: Не настроены CIDR для dual-stack
   - en: Dual-stack is requested, but the cluster CIDRs cover only one IP family
@@ -2210,14 +2188,6 @@ texts:
     ru: 'под DNS готов и работает в сети подов'
   - en: 'Check that {path.cni-config} has no configuration. A rollback moves what the add-on writes there into the backups.'
     ru: 'Проверить, что в {path.cni-config} нет конфигурации. При откате то, что запишет туда дополнение, переносится в резервные копии.'
-  - en: 'Set the Flannel network to the cluster pod CIDR'
-    ru: 'Указать в качестве сети Flannel CIDR подов кластера'
-  - en: 'The Flannel pods are recreated. Other pods may lose connectivity for a few seconds.'
-    ru: 'Поды Flannel будут пересозданы. Другие поды могут на несколько секунд потерять связь.'
-  - en: 'Set Network to {controller-manager.flag-cluster-cidr} in net-conf.json.'
-    ru: 'Задайте Network равным {controller-manager.flag-cluster-cidr} в net-conf.json.'
-  - en: 'Flannel keeps running on every node'
-    ru: 'Flannel работает на всех узлах'
   - en: 'New pods on {node} may get no network.'
     ru: 'Новые поды на {node} могут остаться без сети.'
   - en: 'The pods on the node restart with new addresses, and the bridge gets the correct one.'
@@ -2398,3 +2368,7 @@ texts:
     ru: 'Повторите для каждого источника. Без него порты будут открыты всем'
   - en: 'New pods use the new configuration; running pods keep theirs. An add-on that wrote the file writes it again when it restarts.'
     ru: 'Новые поды получат новую конфигурацию; у работающих она не изменится. Дополнение, которое создало этот файл, перезапишет его при перезапуске.'
+  - en: 'The Flannel pods are recreated.'
+    ru: 'Поды Flannel пересоздаются.'
+  - en: 'the Flannel pods are ready'
+    ru: 'поды Flannel готовы'

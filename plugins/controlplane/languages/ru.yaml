@@ -58,12 +58,6 @@ texts:
     ru: bootstrapsigner включён
   - en: The kube-controller-manager manifest was not read
     ru: Манифест kube-controller-manager не прочитан
-  - en: Re-enable the bootstrap token controllers (kubeadm default)
-    ru: Включить контроллеры bootstrap-токенов (как по умолчанию в kubeadm)
-  - en: Set --controllers=*,bootstrapsigner,tokencleaner.
-    ru: Задайте --controllers=*,bootstrapsigner,tokencleaner.
-  - en: the controller manager is running, and every token has a signature
-    ru: controller manager работает, и для каждого токена есть подпись
   - en: Node podCIDR is not assigned
     ru: Узлу не назначен podCIDR
   - en: The controller manager on {node} has not allocated a pod CIDR to at least one node
@@ -108,12 +102,6 @@ texts:
     ru: У узла нет CIDR подов
   - en: Pod CIDR allocation failed for a node
     ru: Не удалось выделить podCIDR для узла
-  - en: Enable pod CIDR allocation in the controller manager
-    ru: Включить выделение CIDR подов в controller manager
-  - en: Enable --allocate-node-cidrs; --cluster-cidr is already set.
-    ru: Включите --allocate-node-cidrs; --cluster-cidr уже задан.
-  - en: every node has a pod CIDR
-    ru: у каждого узла есть CIDR подов
   - en: Leader lease
     ru: Lease лидера
   - en: Leader lease cannot be renewed
@@ -277,7 +265,3 @@ texts:
     ru: 'Новые поды остаются в состоянии Pending.'
   - en: 'The component is healthy, so its image has the files that are not mounted'
     ru: 'Компонент исправен, значит, несмонтированные файлы есть в его образе'
-  - en: 'The kubelet restarts the controller manager; the API stays available. Every Node without a pod CIDR gets one, which a rollback cannot remove.'
-    ru: 'kubelet перезапустит controller manager; API остаётся доступным. Каждый Node без pod CIDR получит его, и откат этого не отменит.'
-  - en: 'The kubelet restarts the controller manager; the API stays available. It signs cluster-info for every valid bootstrap token, and deletes the expired ones.'
-    ru: 'kubelet перезапустит controller manager; API остаётся доступным. Он подпишет cluster-info для каждого действующего bootstrap-токена и удалит истёкшие.'

@@ -591,12 +591,6 @@ texts:
     ru: 'Если действительно нужно ещё раз сбросить etcd, сначала удалите файл reset-flag.'
   - en: A reset removes all other servers from etcd.
     ru: Сброс удалит из etcd все остальные серверы.
-  - en: Remove cluster-reset from {subject}
-    ru: Удалить cluster-reset из {subject}
-  - en: The server starts normally as the only etcd member.
-    ru: Сервер запустится в обычном режиме как единственный участник etcd.
-  - en: Remove the cluster-reset key.
-    ru: Удалите ключ cluster-reset.
   - en: the server has started and keeps running
     ru: сервер запустился и работает стабильно
   - en: containerd crashes on incomplete sandbox metadata

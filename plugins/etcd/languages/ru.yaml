@@ -230,14 +230,6 @@ texts:
     ru: Проба etcd проверяет состояние всего кластера
   - en: etcd probe failed
     ru: Проба etcd не прошла
-  - en: Make the liveness probe check only the local etcd member
-    ru: 'Настроить liveness-пробу так, чтобы она проверяла только локальный etcd'
-  - en: 'The kubelet restarts etcd once; data is preserved. This fix has not been tested on a live node.'
-    ru: 'kubelet один раз перезапустит etcd; данные сохранятся. Это исправление не проверялось на реальном узле.'
-  - en: Switch the probe to the serializable health check, which needs no leader.
-    ru: Переключите пробу на serializable-проверку, которой не нужен лидер.
-  - en: the etcd member reports healthy
-    ru: участник etcd сообщает, что исправен
   - en: etcd member lost its data
     ru: Участник etcd потерял данные
   - en: 'etcd on {node} lost Raft entries it had acknowledged: its data was wiped or restored from an older copy'
@@ -388,14 +380,8 @@ texts:
     ru: etcd.service в состоянии {etcd.unit-active} ({etcd.unit-sub})
   - en: etcd is not a standalone service on this node
     ru: На этом узле нет отдельной службы etcd
-  - en: Enable and start etcd
-    ru: Запустить etcd и включить автозапуск
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Enable etcd at boot.
-    ru: Включите автозапуск etcd.
-  - en: Start etcd.
-    ru: Запустите etcd.
   - en: etcd service configuration is invalid
     ru: Неверная конфигурация службы etcd
   - en: etcd on {node} exits because of an invalid service setting
@@ -921,3 +907,7 @@ texts:
     ru: 'Компонент исправен, значит, несмонтированные файлы есть в его образе'
   - en: 'etcd members in the database and the WAL'
     ru: 'Участники etcd в базе данных и WAL'
+  - en: 'etcd restarts. With a single member, the API is unavailable meanwhile.'
+    ru: 'etcd перезапускается. Если член кластера один, API в это время недоступен.'
+  - en: 'Restart etcd.'
+    ru: 'Перезапустить etcd.'

@@ -134,8 +134,6 @@ texts:
     ru: 'kubeadm: IP forwarding или bridge netfilter выключен'
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: both sysctls stay enabled
-    ru: оба параметра sysctl остаются включены
   - en: Memory cgroup is disabled
     ru: Контроллер cgroup memory отключён
   - en: The kernel on {node} is running without the memory cgroup
@@ -598,8 +596,6 @@ texts:
     ru: Для лимитов inotify оставлены низкие значения по умолчанию
   - en: Too many open files
     ru: Слишком много открытых файлов
-  - en: Raise the inotify limits persistently
-    ru: Увеличить лимиты inotify с сохранением после перезагрузки
   - en: The kubelet restarts; containers keep running.
     ru: kubelet перезапустится; контейнеры продолжат работать.
   - en: Configured install disk does not exist
@@ -998,10 +994,6 @@ texts:
     ru: kubelet отклонил значение sysctl
   - en: kubelet has protectKernelDefaults enabled
     ru: В kubelet включён protectKernelDefaults
-  - en: Set and persist the sysctls that the kubelet requires
-    ru: Задать и сохранить значения sysctl, нужные kubelet
-  - en: The kubelet restarts. From now on, the node reboots 10 seconds after a kernel panic.
-    ru: kubelet перезапустится. В дальнейшем узел будет перезагружаться через 10 секунд после kernel panic.
   - en: 'Installer cannot replace the container runtime: package conflict'
     ru: 'Установщик не может заменить runtime: конфликт пакетов'
   - en: >-
@@ -2747,8 +2739,6 @@ texts:
     ru: 'Добавляет политику SELinux для контейнеров'
   - en: 'Back up the current labels, and run restorecon on these paths.'
     ru: 'Сохранить текущие метки и выполнить restorecon для этих путей.'
-  - en: 'Enable the kernel settings that pod traffic lacks, now and at boot'
-    ru: 'Включить параметры ядра, которых не хватает трафику подов, сейчас и при загрузке'
   - en: 'Install container-selinux if it is missing.'
     ru: 'Установите container-selinux, если его нет.'
   - en: 'Install the NFS client package and the packages that it depends on with {host.package-installer}.'
@@ -2761,8 +2751,6 @@ texts:
     ru: 'Меняются только типы SELinux у перечисленных путей; ничего не перезапускается. Метки, заданные для контейнеров, сохраняются.'
   - en: 'Restore the default SELinux labels of the denied paths'
     ru: 'Восстановить стандартные метки SELinux у путей, к которым запрещён доступ'
-  - en: 'Running workloads and services are not interrupted. With br_netfilter, the firewall rules apply to every bridge on the node.'
-    ru: 'Работающие нагрузки и сервисы не прерываются. С br_netfilter правила файрвола действуют на всех мостах узла.'
   - en: 'SELinux no longer keeps containers that mount this directory from writing to it'
     ru: 'SELinux больше не запрещает запись контейнерам, которые монтируют этот каталог'
   - en: 'the labels match the SELinux policy, the kubelet responds, and etcd and the API server work if this node has them'

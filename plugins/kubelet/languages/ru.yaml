@@ -523,12 +523,6 @@ texts:
     ru: Меняет одну аннотацию.
   - en: The kubelet's configured runtime socket does not exist
     ru: Сокет runtime из настроек kubelet не существует
-  - en: Point the kubelet to the containerd socket
-    ru: Указать сокет containerd в настройках kubelet
-  - en: Set the kubelet flag --container-runtime-endpoint.
-    ru: Задайте флаг kubelet --container-runtime-endpoint.
-  - en: Update the runtime endpoint in the kubelet config, if it is set there.
-    ru: Обновите адрес runtime в конфигурации kubelet, если он там задан.
   - en: A volume is mounted over the kubelet directory
     ru: Поверх каталога kubelet смонтирован том
   - en: '{path.kubelet} on {node} is a separate mount that lacks the kubelet files'
@@ -759,22 +753,6 @@ texts:
     ru: Используется флаг, удалённый из kubelet
   - en: The output mentions a control plane component
     ru: В выводе упоминается компонент control plane
-  - en: Remove {seen.flag} from the kubelet flags
-    ru: Удалить {seen.flag} из флагов kubelet
-  - en: 'Remove the unknown flag from {path.kubelet-flags}.'
-    ru: 'Удалите неизвестный флаг из {path.kubelet-flags}.'
-  - en: Remove the unknown flag from /etc/default/kubelet.
-    ru: Удалите неизвестный флаг из /etc/default/kubelet.
-  - en: Remove the unknown flag from /etc/sysconfig/kubelet.
-    ru: Удалите неизвестный флаг из /etc/sysconfig/kubelet.
-  - en: Remove the unknown flag from /etc/systemd/system/kubelet.service.d/10-kubeadm.conf.
-    ru: Удалите неизвестный флаг из /etc/systemd/system/kubelet.service.d/10-kubeadm.conf.
-  - en: Remove the unknown flag from /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf.
-    ru: Удалите неизвестный флаг из /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf.
-  - en: Correct --{difference.rejected} to --{difference.corrected}
-    ru: Исправить --{difference.rejected} на --{difference.corrected}
-  - en: Rename the flag to --{difference.corrected} and keep its value.
-    ru: Переименуйте флаг в --{difference.corrected}, сохранив значение.
   - en: kubelet resolvConf points to a missing resolv.conf
     ru: resolvConf в kubelet указывает на несуществующий resolv.conf
   - en: 'The kubelet on {node} cannot create a sandbox: {kubelet.resolv-conf-missing} does not exist'
@@ -813,16 +791,6 @@ texts:
     ru: Путь к resolv.conf для kubelet неизвестен
   - en: A shell command reports that resolv.conf does not exist
     ru: Команда сообщает, что файл resolv.conf не существует
-  - en: Point the kubelet to an existing resolv.conf
-    ru: Указать существующий resolv.conf в настройках kubelet
-  - en: 'Set resolvConf: /etc/resolv.conf, which lists DNS servers that pods can reach.'
-    ru: 'Задайте resolvConf: /etc/resolv.conf — в нём указаны доступные подам DNS-серверы.'
-  - en: Update --resolv-conf in {path.kubelet-flags}, if present.
-    ru: Обновите --resolv-conf в {path.kubelet-flags}, если он там задан.
-  - en: Update --resolv-conf in /etc/default/kubelet, if present.
-    ru: Обновите --resolv-conf в /etc/default/kubelet, если он там задан.
-  - en: Update --resolv-conf in /etc/sysconfig/kubelet, if present.
-    ru: Обновите --resolv-conf в /etc/sysconfig/kubelet, если он там задан.
   - en: Another systemd unit stops the kubelet
     ru: Другой юнит systemd останавливает kubelet
   - en: '{host.kubelet-stopper} on {node} stops the kubelet'
@@ -867,10 +835,6 @@ texts:
     ru: Сбой юнита, от которого зависит kubelet
   - en: The kubelet stopped posting node status
     ru: kubelet перестал отправлять статус узла
-  - en: Enable and start the kubelet
-    ru: Включить и запустить kubelet
-  - en: Unmask the kubelet unit.
-    ru: Выполните unmask для юнита kubelet.
   - en: Enable the kubelet at boot.
     ru: Включите автозапуск kubelet.
   - en: Start the kubelet.
@@ -1167,26 +1131,6 @@ texts:
     ru: 'Также удалите feature gate из ConfigMap kubeadm-config и kubelet-config, иначе он вернётся при следующем обновлении.'
   - en: kubeadm rejects a feature gate
     ru: kubeadm отклоняет feature gate
-  - en: Remove the feature gate {seen.gate} from the kubelet configuration
-    ru: Удалить feature gate {seen.gate} из конфигурации kubelet
-  - en: Remove the feature gate from featureGates in the kubelet config.
-    ru: Удалите feature gate из раздела featureGates в конфигурации kubelet.
-  - en: 'Remove the rejected gate from --feature-gates in {path.kubelet-flags}, if present.'
-    ru: 'Удалите проблемный feature gate из --feature-gates в {path.kubelet-flags}, если он там задан.'
-  - en: 'Remove the rejected gate from --feature-gates in /etc/default/kubelet, if present.'
-    ru: 'Удалите проблемный feature gate из --feature-gates в /etc/default/kubelet, если он там задан.'
-  - en: 'Remove the rejected gate from --feature-gates in /etc/sysconfig/kubelet, if present.'
-    ru: 'Удалите проблемный feature gate из --feature-gates в /etc/sysconfig/kubelet, если он там задан.'
-  - en: Remove the feature gate {seen.gate} from the manifest
-    ru: Удалить feature gate {seen.gate} из манифеста
-  - en: 'The kubelet recreates the edited static pod; other pods are not affected.'
-    ru: 'kubelet пересоздаст изменённый статический под; остальные поды не затрагиваются.'
-  - en: Remove the rejected gate from kube-apiserver --feature-gates.
-    ru: Удалите проблемный feature gate из --feature-gates у kube-apiserver.
-  - en: Remove the rejected gate from kube-controller-manager --feature-gates.
-    ru: Удалите проблемный feature gate из --feature-gates у kube-controller-manager.
-  - en: Remove the rejected gate from kube-scheduler --feature-gates.
-    ru: Удалите проблемный feature gate из --feature-gates у kube-scheduler.
   - en: Errors come from a second, manually started kubelet
     ru: Ошибки выдаёт второй kubelet, запущенный вручную
   - en: A second kubelet was started manually on {node}; its errors are unrelated to the kubelet service
@@ -1521,14 +1465,6 @@ texts:
     ru: Версия kubelet или API-сервера неизвестна
   - en: kubelet version
     ru: версия kubelet
-  - en: Disable the watchdog in the kubelet unit
-    ru: Отключить watchdog в юните kubelet
-  - en: Comment out WatchdogSec in the kubelet drop-in.
-    ru: Закомментируйте WatchdogSec в drop-in-файле kubelet.
-  - en: Run the kubelet as root
-    ru: Запускать kubelet от root
-  - en: Comment out User and Group in the kubelet drop-in.
-    ru: Закомментируйте параметры User и Group в drop-in-файле kubelet.
   - en: Reissue the kubelet client certificate with the CA on this node
     ru: Перевыпустить клиентский сертификат kubelet с помощью CA на этом узле
   - en: >-
@@ -1539,20 +1475,6 @@ texts:
       kubelet; дальше ротация выполняется автоматически.
   - en: 'the kubelet is running and authenticates to the API server with the node''s identity'
     ru: kubelet работает и аутентифицируется на API-сервере от имени узла
-  - en: Switch the kubelet to the systemd cgroup driver
-    ru: Переключить kubelet на cgroup-драйвер systemd
-  - en: The kubelet restarts and recreates its pods.
-    ru: kubelet перезапустится и пересоздаст поды.
-  - en: 'Set cgroupDriver: systemd.'
-    ru: 'Задайте cgroupDriver: systemd.'
-  - en: Set the cgroup driver to systemd in the drop-in {file}, which overrides the main config.
-    ru: Задайте cgroup-драйвер systemd в drop-in-файле {file}, который переопределяет основную конфигурацию.
-  - en: Set --cgroup-driver to systemd in {path.kubelet-flags}, if present.
-    ru: Задайте --cgroup-driver=systemd в {path.kubelet-flags}, если флаг там есть.
-  - en: Set --cgroup-driver to systemd in /etc/default/kubelet, if present.
-    ru: Задайте --cgroup-driver=systemd в /etc/default/kubelet, если флаг там есть.
-  - en: Set --cgroup-driver to systemd in /etc/sysconfig/kubelet, if present.
-    ru: Задайте --cgroup-driver=systemd в /etc/sysconfig/kubelet, если флаг там есть.
   - en: the kubelet is running and responding
     ru: kubelet работает и отвечает
   - en: 'This message is normal once per kubelet start, before disk stats and the container list are available'
@@ -1787,18 +1709,6 @@ texts:
     ru: 'IP-адрес {apiserver.node-address} есть у нескольких узлов: kubectl logs и exec попадают не на тот kubelet. Проверьте все узлы'
   - en: 'No other node shares a registered IP address'
     ru: 'Зарегистрированные IP-адреса не повторяются на других узлах'
-  - en: 'Set --node-ip on {node} to the address in the cluster network'
-    ru: 'Задать в --node-ip на {node} адрес в сети кластера'
-  - en: 'The kubelet restarts and registers the new address; containers keep running.'
-    ru: 'kubelet перезапустится и зарегистрирует новый адрес; контейнеры продолжат работать.'
-  - en: 'Set --node-ip={object.expected} in {path.kubelet-flags}.'
-    ru: 'Задать --node-ip={object.expected} в {path.kubelet-flags}.'
-  - en: 'Correct --node-ip in /etc/default/kubelet, if present.'
-    ru: 'Исправить --node-ip в /etc/default/kubelet, если он там есть.'
-  - en: 'Correct --node-ip in /etc/sysconfig/kubelet, if present.'
-    ru: 'Исправить --node-ip в /etc/sysconfig/kubelet, если он там есть.'
-  - en: 'the Node has the new IP address'
-    ru: 'у объекта Node новый IP-адрес'
   - en: '{node} has not joined the cluster, which has no valid join token: a saved join command no longer works'
     ru: '{node} не присоединен к кластеру, а действующего токена в кластере нет: сохраненная команда join больше не работает'
   - en: 'Kubernetes is installed on {node}, but it has not joined the cluster with kubeadm join'

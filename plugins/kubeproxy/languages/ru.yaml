@@ -136,16 +136,10 @@ texts:
     ru: kube-proxy настроен на IPVS
   - en: kubeadm warns that IPVS modules are not loaded
     ru: kubeadm предупреждает, что модули IPVS не загружены
-  - en: Load the IPVS modules now and at boot
-    ru: Загрузить модули IPVS и добавить их в автозагрузку
-  - en: kube-proxy restarts; existing rules keep working.
-    ru: kube-proxy перезапустится; существующие правила продолжат работать.
   - en: Load the IPVS and nf_conntrack kernel modules.
     ru: Загрузите модули ядра IPVS и nf_conntrack.
   - en: Load the IPVS modules at boot.
     ru: Добавьте модули IPVS в автозагрузку.
-  - en: kube-proxy is running and responding
-    ru: kube-proxy работает и отвечает
   - en: 'kube-proxy crashes: permission denied setting conntrack limits'
     ru: 'kube-proxy падает: нет прав на изменение лимитов conntrack'
   - en: 'kube-proxy on {node} exits: no permission to write nf_conntrack settings'

@@ -286,14 +286,6 @@ texts:
     ru: На узле нет файла /etc/hosts.
   - en: Restore /etc/hosts from a backup if there is one, or recreate it.
     ru: Восстановите /etc/hosts из резервной копии, а если её нет, создайте заново.
-  - en: Recreate /etc/hosts with localhost only
-    ru: Пересоздать /etc/hosts с единственной записью localhost
-  - en: Nothing restarts. Other entries from the old file are not restored.
-    ru: Ничего не перезапускается. Остальные записи старого файла не восстанавливаются.
-  - en: Add localhost to /etc/hosts.
-    ru: Добавьте localhost в /etc/hosts.
-  - en: localhost resolves to loopback
-    ru: localhost разрешается в loopback-адрес
   - en: In-cluster requests go through an HTTP proxy (NO_PROXY)
     ru: Внутрикластерные запросы идут через HTTP-прокси (NO_PROXY)
   - en: Processes on {node} use the proxy {network.proxy} even for in-cluster requests
@@ -447,12 +439,8 @@ texts:
     ru: Локального балансировщика нет или не найден отвечающий API-сервер
   - en: Local load balancer upstreams
     ru: Upstream-серверы локального балансировщика
-  - en: Point the load balancer to {other.apiserver.flag-advertise-address}
-    ru: Направить балансировщик на {other.apiserver.flag-advertise-address}
   - en: The load balancer restarts; containers keep running.
     ru: Балансировщик перезапустится; контейнеры продолжат работать.
-  - en: Replace the unresponsive upstream in nginx.conf with the API server address.
-    ru: Замените неотвечающий upstream в nginx.conf адресом API-сервера.
   - en: Restart the load balancer.
     ru: Перезапустите балансировщик.
   - en: the API server responds through the load balancer
@@ -641,16 +629,10 @@ texts:
     ru: Интерфейсом сети подов управляет NetworkManager
   - en: The pasted text mentions NetworkManager
     ru: Во вставленном тексте упоминается NetworkManager
-  - en: Exclude CNI interfaces from NetworkManager
-    ru: Запретить NetworkManager управлять интерфейсами CNI
   - en: NetworkManager reloads its configuration; node interfaces stay up.
     ru: NetworkManager перечитает конфигурацию; интерфейсы узла продолжат работать.
-  - en: Mark the CNI interfaces as unmanaged.
-    ru: Пометьте интерфейсы CNI как unmanaged.
   - en: Reload NetworkManager.
     ru: Перечитайте конфигурацию NetworkManager.
-  - en: CNI interfaces are unmanaged in NetworkManager
-    ru: NetworkManager не управляет интерфейсами CNI
   - en: nm-cloud-setup policy routing misroutes replies to pods
     ru: Из-за правил маршрутизации nm-cloud-setup ответы не доходят до подов
   - en: 'nm-cloud-setup added a policy routing rule on {node} that misroutes replies to pods'
@@ -957,12 +939,6 @@ texts:
     ru: Может нарушить асимметричную маршрутизацию на узле
   - en: Or upgrade Calico (3.20 and later do not require changing rp_filter).
     ru: Либо обновите Calico (начиная с версии 3.20 менять rp_filter не нужно).
-  - en: Set rp_filter to strict now and at boot
-    ru: Включить строгий rp_filter и сохранить настройку
-  - en: Asymmetrically routed packets are dropped.
-    ru: Пакеты с асимметричным маршрутом будут отбрасываться.
-  - en: rp_filter remains 1
-    ru: rp_filter остаётся равным 1
   - en: systemd enables rp_filter on pod interfaces
     ru: systemd включает rp_filter на интерфейсах подов
   - en: systemd set rp_filter to {network.pod-rp-filter} on interface {subject} on {node}
@@ -1210,13 +1186,9 @@ texts:
     ru: Кластер использует NAT-адрес VirtualBox
   - en: An interface has the VirtualBox NAT address
     ru: Интерфейсу назначен NAT-адрес VirtualBox
-  - en: 'Set --advertise-address to {etcd.host-listens-peer}, the etcd listen address'
-    ru: 'Указать в --advertise-address адрес {etcd.host-listens-peer}, который слушает etcd'
   - en: >-
       The kubelet restarts the API server. With a single control plane node, the API is unavailable during the restart.
     ru: kubelet перезапустит API-сервер. Если узел control plane один, API на это время будет недоступен.
-  - en: Verify that the address is on this node and in the certificate SANs, then set --advertise-address.
-    ru: Убедитесь, что адрес есть на узле и в SAN сертификата, и задайте --advertise-address.
   - en: API server advertise address
     ru: Адрес API-сервера (--advertise-address)
   - en: kube-apiserver advertises {subject}, which is not on any interface of this node
@@ -2552,8 +2524,6 @@ texts:
     ru: 'Включите и запустите keepalived на каждом узле control plane.'
   - en: 'One node takes the virtual IP.'
     ru: 'Один из узлов получит виртуальный IP.'
-  - en: 'Enable and start keepalived'
-    ru: 'Включить и запустить keepalived'
   - en: 'the API server answers at the control plane endpoint'
     ru: 'API-сервер отвечает по адресу control plane'
   - en: 'The interface for the virtual IP does not exist'
@@ -2860,3 +2830,7 @@ texts:
     ru: 'Маршруты остаются асимметричными, а проверка адресов отправителя ослаблена; исправление — поправить маршрут к подам другого узла.'
   - en: 'Use your cluster''s pod CIDR. The rule lasts until reboot. To roll back: rerun the command with -D instead of -A'
     ru: 'Укажите CIDR подов своего кластера. Правило действует до перезагрузки. Для отката повторите команду с -D вместо -A'
+  - en: 'keepalived restarts, so the virtual IP may move to another node.'
+    ru: 'keepalived перезапускается, поэтому виртуальный IP может перейти на другой узел.'
+  - en: 'keepalived keeps running'
+    ru: 'keepalived продолжает работать'

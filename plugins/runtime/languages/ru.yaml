@@ -247,10 +247,6 @@ texts:
     ru: Ошибки загрузки плагинов containerd
   - en: Legacy systemd_cgroup key is set to true
     ru: Устаревший параметр systemd_cgroup равен true
-  - en: Reset the legacy systemd_cgroup key to false
-    ru: Сбросить устаревший параметр systemd_cgroup в false
-  - en: Set systemd_cgroup = false.
-    ru: Задайте systemd_cgroup = false.
   - en: Version mismatch between containerd and its shim
     ru: Версии containerd и shim не совпадают
   - en: >-
@@ -512,16 +508,8 @@ texts:
     ru: Перезапустите CRI-O, затем kubelet.
   - en: Restarts every container on the node once; do one node at a time.
     ru: 'Все контейнеры узла один раз перезапустятся; выполняйте на узлах по очереди.'
-  - en: Switch CRI-O to the systemd cgroup driver
-    ru: Переключить CRI-O на cgroup-драйвер systemd
-  - en: CRI-O and the kubelet restart; pods are recreated.
-    ru: CRI-O и kubelet перезапустятся; поды будут пересозданы.
-  - en: Set cgroup_manager and conmon_cgroup in a drop-in file that is read last.
-    ru: Задайте cgroup_manager и conmon_cgroup в drop-in-файле, который читается последним.
   - en: Restart CRI-O.
     ru: Перезапустите CRI-O.
-  - en: CRI-O and the kubelet are running and responding
-    ru: CRI-O и kubelet работают и отвечают
   - en: crun is too old for the container runtime
     ru: Версия crun слишком старая для runtime
   - en: crun {runtime.crun-version} on {node} does not support the container format (OCI spec version) in use
@@ -644,8 +632,6 @@ texts:
     ru: Таймаут запроса к runtime
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Restart unresponsive containerd
-    ru: Перезапустить зависший containerd
   - en: runc is too old for this kernel
     ru: Версия runc слишком старая для этого ядра
   - en: runc on {node} is too old for the running kernel
@@ -768,18 +754,6 @@ texts:
     ru: Runtime разорвал соединение через сокет
   - en: Runtime was stopped
     ru: Runtime был остановлен
-  - en: Start {runtime.name}
-    ru: Запустить {runtime.name}
-  - en: Running containers are not interrupted; the kubelet resumes starting pods.
-    ru: Работа контейнеров не прервётся; kubelet снова начнёт запускать поды.
-  - en: Unmask the container runtime unit.
-    ru: Разблокируйте юнит runtime (systemctl unmask).
-  - en: Enable the container runtime at boot.
-    ru: Включите автозапуск runtime.
-  - en: Start the container runtime.
-    ru: Запустите runtime.
-  - en: the runtime is running and responding
-    ru: runtime работает и отвечает
   - en: Sandbox (pause) image is missing and cannot be pulled
     ru: Образ sandbox (pause) отсутствует и не скачивается
   - en: >-
@@ -807,12 +781,6 @@ texts:
     ru: Либо укажите в config.toml образ sandbox, который есть на узле, и перезапустите containerd.
   - en: Presence of the configured sandbox image on the node
     ru: Наличие заданного образа sandbox на узле
-  - en: 'Use the local sandbox image: {runtime.local-sandbox-image}'
-    ru: 'Использовать локальный образ sandbox: {runtime.local-sandbox-image}'
-  - en: Set the sandbox image to the local pause image.
-    ru: Укажите локальный образ pause как образ sandbox.
-  - en: containerd and the kubelet respond and log no sandbox image errors
-    ru: containerd и kubelet отвечают, ошибок образа sandbox в логах нет
   - en: Sandbox (pause) image registry is unreachable
     ru: Недоступен реестр с образом sandbox (pause)
   - en: '{node} cannot pull the sandbox image {seen.image}, so new pods cannot start'

@@ -70,13 +70,9 @@ texts:
     ru: kubelet сразу перезапустит API-сервер.
   - en: --etcd-servers address that the local etcd does not listen on
     ru: Адрес из --etcd-servers, который локальный etcd не слушает
-  - en: Point the API server to the local etcd
-    ru: Переключить API-сервер на локальный etcd
   - en: >-
       The kubelet restarts the API server. With a single control plane node, the API is unavailable during the restart.
     ru: kubelet перезапустит API-сервер. Если узел control plane один, API на это время будет недоступен.
-  - en: Set --etcd-servers to the listen address from the etcd manifest.
-    ru: Укажите в --etcd-servers listen-адрес из манифеста etcd.
   - en: File referenced in a control plane manifest is missing
     ru: Отсутствует файл, указанный в манифесте control plane
   - en: 'A control plane component on {node} cannot start: {static-pods.absent-file} is missing'
@@ -131,10 +127,6 @@ texts:
     ru: Эндпоинт healthz kube-scheduler
   - en: Control plane component cannot find a file
     ru: Компонент control plane не находит файл
-  - en: Reissue the missing certificate and key
-    ru: Перевыпустить отсутствующие сертификат и ключ
-  - en: The kubelet restarts the failing component; others are not affected.
-    ru: kubelet перезапустит неработающий компонент; остальные не затрагиваются.
   - en: all control plane containers on this node are running, and its API server serves cluster data
     ru: 'на этом узле работают все контейнеры control plane, а API-сервер отдаёт данные кластера'
   - en: kubeadm upgrade is incomplete
@@ -197,22 +189,8 @@ texts:
     ru: Недопустимый флаг компонента control plane
   - en: Unknown admission plugin or API group in kube-apiserver flags
     ru: Неизвестный admission-плагин или группа API во флагах kube-apiserver
-  - en: Remove {seen.flag} from the manifest
-    ru: Удалить {seen.flag} из манифеста
   - en: 'The kubelet recreates the modified static pod; other pods are not affected.'
     ru: 'kubelet пересоздаст изменённый статический под; остальные поды не затрагиваются.'
-  - en: Remove the flag from the kube-apiserver manifest.
-    ru: Удалите флаг из манифеста kube-apiserver.
-  - en: Remove the flag from the kube-controller-manager manifest.
-    ru: Удалите флаг из манифеста kube-controller-manager.
-  - en: Remove the flag from the kube-scheduler manifest.
-    ru: Удалите флаг из манифеста kube-scheduler.
-  - en: Remove the flag from the etcd manifest.
-    ru: Удалите флаг из манифеста etcd.
-  - en: Correct --{difference.rejected} to --{difference.corrected}
-    ru: Исправить --{difference.rejected} на --{difference.corrected}
-  - en: Rename the flag to --{difference.corrected} and keep its value.
-    ru: Переименуйте флаг в --{difference.corrected}, сохранив значение.
   - en: Static pod hostPath does not exist
     ru: Путь hostPath статического пода не существует
   - en: '{subject} on {node} cannot start: a host path that it mounts is missing or has the wrong type'
@@ -388,18 +366,8 @@ texts:
     ru: kubelet удаляет под control plane, манифеста которого больше нет
   - en: kubelet staticPodPath differs from the kubeadm manifests directory
     ru: staticPodPath у kubelet не совпадает с каталогом манифестов kubeadm
-  - en: Regenerate the missing manifest with kubeadm from the cluster configuration
-    ru: Сгенерировать недостающий манифест через kubeadm по конфигурации кластера
-  - en: The kubelet starts the missing component; others are not affected.
-    ru: kubelet запустит недостающий компонент; остальные не затрагиваются.
   - en: 'Manual edits to the lost manifest are not restored, including authentication, authorization and TLS settings.'
     ru: 'Ручные правки потерянного манифеста не восстановятся, включая настройки аутентификации, авторизации и TLS.'
-  - en: Point the kubelet to the kubeadm manifests directory
-    ru: Переключить kubelet на каталог манифестов kubeadm
-  - en: The kubelet restarts and starts the control plane on this node.
-    ru: kubelet перезапустится и запустит control plane на этом узле.
-  - en: Set staticPodPath to {path.manifests} in the kubelet configuration.
-    ru: 'Задайте staticPodPath: {path.manifests} в конфигурации kubelet.'
   - en: kubelet failed to admit a control plane pod and does not retry
     ru: kubelet отклонил под control plane и больше не пытается его запустить
   - en: >-
@@ -448,8 +416,6 @@ texts:
     ru: Манифесты не найдены или нет данных о процессах
   - en: kubelet rejected a control plane pod at admission
     ru: kubelet отклонил под control plane на этапе admission
-  - en: Restart the kubelet to retry static pod admission
-    ru: Перезапустить kubelet, чтобы он снова попробовал запустить статические поды
   - en: The kubelet restarts; containers keep running.
     ru: kubelet перезапустится; контейнеры продолжат работать.
   - en: Control plane role detection
@@ -578,7 +544,5 @@ texts:
     ru: 'Ни один манифест не переопределён копией'
   - en: 'A control plane component on {node} cannot start: {seen.file} is missing'
     ru: 'Компонент control plane на {node} не запускается: нет файла {seen.file}'
-  - en: 'Use kubeadm to reissue {with.name}.crt and {with.name}.key from their CA. What is left of the old pair is backed up.'
-    ru: 'Перевыпустить {with.name}.crt и {with.name}.key через kubeadm от их CA. Остаток прежней пары сохраняется в резервной копии.'
   - en: 'The kubelet recreates the static pod. If the kubeadm-config ConfigMap has the earlier value, change it there too before the next upgrade.'
     ru: 'kubelet пересоздаст статический под. Если прежнее значение есть и в ConfigMap kubeadm-config, измените его там до следующего обновления.'

@@ -1,44 +1,6 @@
 # Fixes for the problems in this directory. A tenant chooses the names and fields that fill them, so each changes only the object
 # that its title names, after a question or with a value from the objects of the same namespace.
 fixes:
-  set-request:
-    causes: [derived.workloads.nodes-out-of-room, derived.workloads.oversized-request]
-    title: Lower the {match.detail} request of {match.object}
-    effect: The pods are replaced, one after another. With a request below its real use, a pod is among the first to be slowed or evicted.
-    risk: moderate
-    ask:
-      id: request
-      question: '{match.container} requests {match.actual} of {match.detail}, and a node can give {match.limit}. How much does it need?'
-      pattern: '\d+(\.\d+)?(m|k|[KMGT]i?)?'
-    actions:
-      - text: Set the request to {option.request}.
-        api: &object '{match.namespace}/{match.kind}/{match.name}'
-        changes: [{set: ['{match.path}'], to: '{option.request}'}]
-    verify: &rolled-out
-      says: the rollout has finished
-      command: '[ {match.kind} = cronjob ] || {use:kubectl} -n {match.namespace} rollout status {match.kind} {match.name} --timeout=3s'
-      stable: 10
-
-  set-memory-limit:
-    causes: [derived.workloads.memory-limit-exceeded]
-    title: Raise the memory limit of {match.object}
-    effect: The pods are replaced, one after another. An application that leaks memory will reach any limit.
-    risk: moderate
-    ask: {id: limit, question: '{match.container} is killed at {match.actual}. How much memory may it use?', pattern: '\d+(\.\d+)?[MG]i?'}
-    actions:
-      - {text: 'Set the limit to {option.limit}.', api: *object, changes: [{set: ['{match.path}'], to: '{option.limit}'}]}
-    verify: *rolled-out
-
-  set-image:
-    causes: [derived.workloads.image-absent, derived.workloads.image-name-invalid, derived.workloads.image-wrong-platform]
-    title: Set the image of {match.object}
-    effect: The pods are replaced, one after another.
-    risk: moderate
-    ask: {id: image, question: 'Which image should {match.container} run?', pattern: '[a-z0-9][\w./:@-]*'}
-    actions:
-      - {text: 'Set the image to {option.image}.', api: *object, changes: [{set: ['{match.path}'], to: '{option.image}'}]}
-    verify: *rolled-out
-
   set-pull-secret:
     causes: [derived.workloads.pull-secret-absent, derived.workloads.registry-login-refused]
     title: Save a registry login in {match.related}
@@ -92,24 +54,6 @@ fixes:
       stable: 10
       within: 360 # the kubelet waits up to five minutes between two pulls
 
-  set-probe-port:
-    causes: [derived.workloads.probe-on-closed-port]
-    title: Set the port of the {match.detail} probe of {match.object} to {match.replacement}
-    effect: The pods are replaced, one after another.
-    risk: moderate
-    actions: &replace
-      - {text: 'Set {match.path} to {match.replacement}.', api: *object, changes: [{set: ['{match.path}'], toLiteral: '{match.replacement}'}]}
-    verify: *rolled-out
-
-  resume-workload:
-    causes: [derived.workloads.stopped-provisioner, derived.workloads.paused-rollout, derived.workloads.backend-scaled-to-zero]
-    title: Set {match.path} of {match.object} to {match.replacement}
-    effect: Its controller creates the pods of the current template.
-    risk: low
-    ask: {id: intended, question: 'Was {match.object} stopped on purpose? Answer no to start it.', candidates: ['no']}
-    actions: *replace
-    verify: *rolled-out
-
   stop-workload:
     causes: [derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
     title: Scale {match.object} to 0
@@ -118,7 +62,7 @@ fixes:
     risk: high
     ask: {id: workload, question: 'Which application may be stopped to free the memory of {match.machine}?', candidates: ['{match.name}']}
     actions:
-      - {text: Set spec.replicas to 0., api: *object, changes: [{set: [spec, replicas], to: 0}]}
+      - {text: Set spec.replicas to 0., api: &object '{match.namespace}/{match.kind}/{match.name}', changes: [{set: [spec, replicas], to: 0}]}
     verify:
       says: the node is Ready, and has no memory pressure
       command: |
@@ -127,12 +71,14 @@ fixes:
       stable: 20
       within: 480 # the kubelet keeps a pressure condition for five minutes
 
-  set-target-port:
-    causes: [derived.workloads.wrong-target-port]
-    title: Set the targetPort of {match.object} to {match.replacement}
+  remove-selector-label:
+    causes: [derived.workloads.wrong-selector]
+    title: Remove {match.surplus} from the selector of {match.object}
     effect: The Service sends its traffic to those pods.
-    risk: low
-    actions: *replace
+    risk: moderate
+    ask: {id: backend, question: 'Which application should get the traffic of {match.object}?', candidates: ['{match.related-name}']}
+    actions:
+      - {text: Remove the label from the selector., api: *object, changes: [remove: [spec, selector, '{match.surplus}']]}
     verify: &has-endpoints
       says: the Service has a ready endpoint with a port
       command: |
@@ -140,26 +86,6 @@ fixes:
           -o 'jsonpath={..ports[*].port} {..conditions.ready}' | grep -qE '^[0-9].* true'
       stable: 5
       within: 30
-
-  set-selector-label:
-    causes: [derived.workloads.wrong-selector]
-    title: Select {match.detail}={match.replacement} in {match.object}
-    effect: The Service sends its traffic to those pods.
-    risk: moderate
-    ask: &backend {id: backend, question: 'Which application should get the traffic of {match.object}?', candidates: ['{match.related-name}']}
-    actions:
-      - {text: Change the label in the selector., api: *object, changes: [{set: [spec, selector, '{match.detail}'], to: '{match.replacement}'}]}
-    verify: *has-endpoints
-
-  remove-selector-label:
-    causes: [derived.workloads.wrong-selector]
-    title: Remove {match.surplus} from the selector of {match.object}
-    effect: The Service sends its traffic to those pods.
-    risk: moderate
-    ask: *backend
-    actions:
-      - {text: Remove the label from the selector., api: *object, changes: [remove: [spec, selector, '{match.surplus}']]}
-    verify: *has-endpoints
 
   set-external-ip:
     causes: [derived.workloads.load-balancer-absent]
@@ -190,7 +116,8 @@ fixes:
       id: disruption
       question: 'May {match.related} lose a pod until it has started on another node? Answer allowed if so; otherwise, add a replica.'
       candidates: [allowed]
-    actions: *replace
+    actions:
+      - {text: 'Set {match.path} to {match.replacement}.', api: *object, changes: [{set: ['{match.path}'], toLiteral: '{match.replacement}'}]}
     verify:
       says: the budget allows an eviction, or one has happened
       command: |

@@ -267,7 +267,7 @@ void TestFixLimits::aRunningServiceVerifiesNothing_data()
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("message");
     addRows({
-        {"restore-cni-config-watch", "Ready"},
+        {"cni-files", "Ready"},
         {"enable-time-sync", "not synchronized"},
         {"use-upstream-resolv-conf", "does not resolve"},
     });

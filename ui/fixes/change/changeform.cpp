@@ -233,6 +233,11 @@ void ChangeForm::showCandidates()
     discardWidgets(*m_candidates);
     const bool canApply = unchangeableReason(m_investigation.currentCase(), m_editor.draft.node).isEmpty();
     for (const Change &candidate : std::as_const(m_editor.candidates)) {
+        // The form itself begins with this one.
+        if (candidate.object == m_editor.draft.object && candidate.operation == m_editor.draft.operation
+            && !takesValue(candidate.operation)) {
+            continue;
+        }
         auto *card = new QFrame(this);
         makeSunken(card);
         auto *title = new FlowText(FontRole::Medium, card);

@@ -27,6 +27,7 @@ contradicts:
   - strong: seen certificates.log.bootstrap-expired
 prior: 0.15
 decidedBy: [runtime.containers, apiserver.log, certificates.served]
+repair: {unit: 'static-pod:kube-apiserver', do: restart}
 steps:
   - text: Check the kube-apiserver uptime and verify that the certificate files are valid.
     command: crictl ps --name kube-apiserver; kubeadm certs check-expiration

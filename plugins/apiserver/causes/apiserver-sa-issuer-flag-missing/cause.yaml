@@ -16,6 +16,16 @@ supports:
   - strong: seen apiserver.log.sa-issuer within 10 minutes
 prior: 0.1
 decidedBy: [apiserver.log, apiserver.manifest]
+repair:
+  changes:
+    - if: apiserver.flag-service-account-issuer does not exist
+      flag: --service-account-issuer
+      in: '{path.manifests}/kube-apiserver.yaml'
+      to: 'https://kubernetes.default.svc.{kubelet.cluster-domain}'
+    - if: apiserver.flag-service-account-signing-key-file does not exist
+      flag: --service-account-signing-key-file
+      in: '{path.manifests}/kube-apiserver.yaml'
+      to: '{controller-manager.flag-service-account-private-key-file}'
 steps:
   - text: Back up kube-apiserver.yaml outside the manifests directory.
     command: cp -a {path.manifests}/kube-apiserver.yaml /root/

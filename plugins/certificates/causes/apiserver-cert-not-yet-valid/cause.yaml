@@ -28,6 +28,20 @@ supports:
 prior: 0.2
 explains: [apiserver]
 decidedBy: [certificates.served, time.sync]
+repair:
+  if: certificate.validity[{path.ca-cert}] is valid and not certificate.validity[{path.etcd-ca-cert}] in [expired, not-yet-valid]
+  changes:
+    - {file: '{path.apiserver-cert}', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/apiserver-kubelet-client.crt] is not-yet-valid', file: '{path.pki}/apiserver-kubelet-client.crt', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/apiserver-etcd-client.crt] is not-yet-valid', file: '{path.pki}/apiserver-etcd-client.crt', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/front-proxy-client.crt] is not-yet-valid', file: '{path.pki}/front-proxy-client.crt', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/etcd/server.crt] is not-yet-valid', file: '{path.pki}/etcd/server.crt', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/etcd/peer.crt] is not-yet-valid', file: '{path.pki}/etcd/peer.crt', do: regenerate}
+    - {if: 'certificate.validity[{path.pki}/etcd/healthcheck-client.crt] is not-yet-valid', file: '{path.pki}/etcd/healthcheck-client.crt', do: regenerate}
+    - {if: {fact: certificate.validity, subject: '{path.admin-kubeconfig} (client)', is: not-yet-valid}, file: '{path.admin-kubeconfig}', do: regenerate}
+    - {if: {fact: certificate.validity, subject: '{path.super-admin-kubeconfig} (client)', is: not-yet-valid}, file: '{path.super-admin-kubeconfig}', do: regenerate}
+    - {if: {fact: certificate.validity, subject: '{path.controller-manager-kubeconfig} (client)', is: not-yet-valid}, file: '{path.controller-manager-kubeconfig}', do: regenerate}
+    - {if: {fact: certificate.validity, subject: '{path.scheduler-kubeconfig} (client)', is: not-yet-valid}, file: '{path.scheduler-kubeconfig}', do: regenerate}
 steps:
   - text: Verify that the time is correct on every node.
     command: chronyc tracking

@@ -29,6 +29,11 @@ supports:
 prior: 0.2
 explains: [controller-manager, scheduler, kube-proxy, coredns]
 decidedBy: [certificates.kubeconfigs, scheduler.log, controller-manager.log]
+repair:
+  if: certificate.validity[{path.ca-cert}] is valid
+  changes:
+    - {if: 'certificates.kubeconfig-ca[{path.scheduler-kubeconfig}] is differs', file: '{path.scheduler-kubeconfig}', do: regenerate}
+    - {if: 'certificates.kubeconfig-ca[{path.controller-manager-kubeconfig}] is differs', file: '{path.controller-manager-kubeconfig}', do: regenerate}
 steps:
   - text: Find the kubeconfig whose CA differs from the cluster CA.
     command: 'for f in admin scheduler controller-manager; do echo $f; sed -n ''s/ *certificate-authority-data: //p'' {path.kubernetes}/$f.conf | base64 -d | openssl x509 -noout -fingerprint; done; openssl x509 -in {path.ca-cert} -noout -fingerprint'

@@ -45,6 +45,12 @@ contradicts:
 prior: 0.3
 explains: [etcd]
 decidedBy: [certificates.served, certificates.files]
+repair:
+  changes:
+    - {if: 'certificate.validity[served:2379] is expired', unit: 'static-pod:etcd', do: restart}
+    - {unit: 'static-pod:kube-apiserver', do: restart}
+    - {unit: 'static-pod:kube-controller-manager', do: restart}
+    - {unit: 'static-pod:kube-scheduler', do: restart}
 steps:
   - text: >-
       Restart the etcd static pod: move its manifest out of the directory, wait for the process to exit, then move it

@@ -28,6 +28,10 @@ contradicts:
 prior: 0.2
 explains: [etcd]
 decidedBy: [certificates.served, certificates.files]
+repair:
+  if: {all: ['certificate.validity[{path.etcd-ca-cert}] is valid', 'certificate.signer[{path.apiserver-etcd-client-cert}] is ok', etcd.flag-name exists]}
+  file: '{path.etcd-server-cert}'
+  do: regenerate
 steps:
   - text: Back up {path.etcd-pki}.
     command: cp -a {path.etcd-pki} {path.etcd-pki}.bak-$(date +%Y%m%d%H%M%S)

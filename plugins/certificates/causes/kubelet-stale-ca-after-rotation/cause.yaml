@@ -25,6 +25,7 @@ contradicts:
 prior: 0.1
 explains: [kubelet]
 decidedBy: [certificates.kubeconfigs]
+repair: {file: '{path.kubelet-kubeconfig}', do: regenerate}
 steps:
   - text: Verify that the API server certificate is signed by the CA on disk.
     command: 'curl --cacert {path.ca-cert} $(sed -n ''s/^ *server: //p'' {path.kubelet-kubeconfig})/version'

@@ -44,6 +44,12 @@ contradicts:
 prior: 0.1
 explains: [etcd]
 decidedBy: [etcd.log, apiserver.log]
+repair:
+  changes:
+    - {unit: 'static-pod:etcd', do: restart}
+    - {unit: 'static-pod:kube-apiserver', do: restart}
+    - {unit: 'static-pod:kube-controller-manager', do: restart}
+    - {unit: 'static-pod:kube-scheduler', do: restart}
 steps:
   - text: >-
       Restart the etcd static pod: move its manifest out of the directory, wait for the process to exit, then move it

@@ -34,6 +34,21 @@ supports:
 prior: 0.25
 explains: [cni, cni.loopback]
 decidedBy: [cni.binaries, runtime.config]
+repair:
+  if: 'cni.outside-directory in [/opt/cni/bin, /usr/lib/cni, /usr/libexec/cni] and runtime.file-present is true'
+  changes:
+    - if: runtime.file-version is 2
+      setting: plugins."io.containerd.grpc.v1.cri".cni.bin_dir
+      in: '{path.runtime-settings}'
+      to: '{cni.outside-directory}'
+    - if: runtime.file-version is 3 and runtime.version older than 2.1
+      setting: plugins."io.containerd.cri.v1.runtime".cni.bin_dir
+      in: '{path.runtime-settings}'
+      to: '{cni.outside-directory}'
+    - if: 'runtime.file-version in [3, 4] and not runtime.version older than 2.1'
+      setting: plugins."io.containerd.cri.v1.runtime".cni.bin_dirs
+      in: '{path.runtime-settings}'
+      to: '["{cni.outside-directory}"]'
 steps:
   - text: Compare the runtime's CNI search path with the location of the binaries.
     command: containerd config dump | grep -E 'bin_dirs?'; grep -rhs -A3 plugin_dir /etc/crio; ls {path.cni-programs} /usr/lib/cni /usr/libexec/cni

@@ -43,6 +43,7 @@ contradicts:
   - strong: seen cni.multus.no-file
 prior: 0.25
 decidedBy: [cni.config, runtime.cri-info, runtime.config]
+repair: {if: 'cni.elsewhere matches ^/etc/cni/net\.d/', setting: '*.cni.conf_dir', in: '{path.runtime-settings}', to: /etc/cni/net.d}
 steps:
   - text: Compare the runtime's conf_dir with the location of the CNI configuration.
     command: containerd config dump | grep conf_dir; ls -la {path.cni-config} {cni.conf-dir}

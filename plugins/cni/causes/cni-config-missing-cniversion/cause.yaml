@@ -30,6 +30,7 @@ supports:
   - moderate: cni.version is none
 prior: 0.2
 decidedBy: [cni.config]
+repair: {if: cni.agent does not exist, setting: cniVersion, in: '{cni.winner}', to: 0.3.1}
 steps:
   - text: Find the CNI configuration files without cniVersion.
     command: grep -L cniVersion {path.cni-config}/*

@@ -27,6 +27,7 @@ contradicts:
   - strong: seen cni.log.no-version
 prior: 0.3
 decidedBy: [cni.config, kubelet.journal]
+repair: {if: cni.agent does not exist, setting: cniVersion, in: '{cni.winner}', to: '{cni.newest-supported}'}
 steps:
   - text: Check which CNI versions each plugin supports.
     command: for p in {path.cni-programs}/*; do echo "$p"; CNI_COMMAND=VERSION "$p" </dev/null; done; grep -h cniVersion {path.cni-config}/*

@@ -49,6 +49,7 @@ contradicts:
 prior: 0.25
 explains: [cni]
 decidedBy: [cni.config, runtime.cri-info]
+repair: {if: runtime.name is containerd, unit: '{unit.runtime}', do: restart}
 steps:
   - text: Compare the CNI config directory with lastCNILoadStatus in crictl info.
     command: ls -la {path.cni-config}; crictl info | grep lastCNILoadStatus

@@ -29,6 +29,11 @@ supports:
   - strong: seen cni.text.flannel-default and seen cni.text.other-pod-range
 prior: 0.35
 decidedBy: [cni.state, controller-manager.manifest]
+repair:
+  if: controller-manager.flag-cluster-cidr matches "^[0-9./]+$" on any node
+  setting: Network
+  in: 'ConfigMap kube-flannel/kube-flannel-cfg:net-conf.json'
+  to: '{controller-manager.flag-cluster-cidr}'
 steps:
   - text: Compare the network add-on's CIDR with the cluster pod CIDR.
     command: kubectl -n kube-flannel get cm kube-flannel-cfg -o jsonpath='{.data.net-conf\.json}'; kubectl get nodes -o jsonpath='{.items[*].spec.podCIDR}'

@@ -37,6 +37,11 @@ contradicts:
   - strong: controller-manager.signed-tokens above 0
 prior: 0.1
 decidedBy: [controller-manager.manifest, apiserver.objects]
+repair:
+  if: controller-manager.flag-controllers matches "^\*(?:,-bootstrap-?signer(?:-controller)?|,-?token-?cleaner(?:-controller)?)*$"
+  flag: --controllers
+  in: '{path.manifests}/kube-controller-manager.yaml'
+  to: '*,bootstrapsigner,tokencleaner'
 steps:
   - text: Check cluster-info for a jws-kubeconfig signature.
     command: kubectl -n kube-public get configmap cluster-info -o yaml | grep jws-kubeconfig

@@ -48,6 +48,11 @@ contradicts:
 prior: 0.2
 explains: [cni]
 decidedBy: [apiserver.objects, controller-manager.manifest, controller-manager.log]
+repair:
+  if: controller-manager.flag-cluster-cidr exists and not controller-manager.flag-allocate-node-cidrs is "true"
+  flag: --allocate-node-cidrs
+  in: '{path.manifests}/kube-controller-manager.yaml'
+  to: 'true'
 steps:
   - text: Check which nodes have no podCIDR and which CIDR the CNI config uses.
     command: kubectl get nodes -o custom-columns=NAME:.metadata.name,PODCIDR:.spec.podCIDR; kubectl get configmap -A -o yaml | grep -iE '"Network"|cidr' | head

@@ -19,6 +19,7 @@ proof:
 prior: 0.4
 explains: [connectivity.upstream, coredns.upstream]
 decidedBy: [coredns.log, network.names]
+repair: {apiObject: Deployment kube-system/coredns, do: restart}
 steps:
   - text: 'Restart CoreDNS, so that its pods get the current resolv.conf.'
     command: 'kubectl -n kube-system rollout restart deployment coredns'

@@ -13,6 +13,7 @@ supports:
   - strong: seen coredns.log.unknown-plugin within 15 minutes
 prior: 0.4
 decidedBy: [coredns.log]
+repair: {if: seen coredns.log.unknown-plugin, setting: '* {seen.plugin}', in: ConfigMap kube-system/coredns, do: correct}
 steps:
   - text: Correct or remove {seen.plugin} in the Corefile, then recreate the CoreDNS pods.
     command: kubectl -n kube-system edit configmap coredns && kubectl -n kube-system delete pod -l k8s-app=kube-dns
@@ -25,3 +26,10 @@ signatures:
     title: The Corefile names an unknown plugin
     in: [coredns.log]
     pattern: 'Corefile:\d+ - Error during parsing: Unknown directive \W(?P<plugin>[\w-]+)'
+
+settings:
+  coredns:
+    in: [coredns.log]
+    known: >-
+      autopath bind bufsize cache errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite template
+    renamed: proxy=forward

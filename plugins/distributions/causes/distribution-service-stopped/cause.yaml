@@ -20,6 +20,7 @@ excludedBy:
     - kubelet.unit-load in [bad-setting, error]
 prior: 0.3
 decidedBy: [kubelet.unit, kubelet.journal]
+repair: {unit: '{unit.kubelet}', to: running}
 steps:
   - text: Find out why the service was stopped, then start and enable it.
     command: systemctl enable --now {unit.kubelet}

@@ -17,6 +17,8 @@ supports:
   - strong: seen kubelet.log.k3s-reset-again within 2 minutes
 prior: 0.5
 decidedBy: [kubelet.journal]
+# Keep the reset-flag file: otherwise, if the option is also set elsewhere, the next start resets etcd again.
+repair: {if: 'distribution.reset-key[/etc/rancher/*] is true', setting: cluster-reset, in: '{subject}', do: remove}
 steps:
   - text: Find where cluster-reset is set.
     command: grep -rsnE -- 'cluster-reset|CLUSTER_RESET' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
@@ -28,6 +30,9 @@ steps:
     risk: A reset removes all other servers from etcd.
 sources:
   - https://docs.k3s.io/cli/etcd-snapshot
+
+facts:
+  distribution.reset-key: {type: bool, from: [distribution.settings], pattern: '^cluster-reset: *"?(?P<value>true)\b'}
 
 signatures:
   kubelet.log.k3s-reset-again:

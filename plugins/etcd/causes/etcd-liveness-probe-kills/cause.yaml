@@ -46,6 +46,11 @@ contradicts:
   - hint: seen kubelet.log.sandbox-changed
 prior: 0.15
 decidedBy: [etcd.health, kubelet.journal, etcd.manifest]
+repair:
+  if: etcd.serializable-health is "true" and etcd.probe-path is /health
+  setting: spec.containers[etcd].livenessProbe.httpGet.path
+  in: '{path.manifests}/etcd.yaml'
+  to: /health?serializable=true
 steps:
   - text: Verify that the etcd member on this node is healthy.
     command: curl -s 'http://127.0.0.1:2381/health?serializable=true'

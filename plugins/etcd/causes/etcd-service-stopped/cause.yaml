@@ -21,6 +21,8 @@ proof:
     - not etcd.health-value exists
 prior: 0.2
 decidedBy: [etcd.manifest]
+# Without its data it would start a new, empty cluster.
+repair: {if: etcd.data is present, unit: etcd, to: running}
 steps:
   - text: 'Find out when and why etcd was stopped: a restore may be in progress.'
     command: journalctl -u etcd -n 30 --no-pager

@@ -42,6 +42,14 @@ excludedBy:
 prior: 0.15
 explains: [cni, kube-proxy]
 decidedBy: [host.kernel-settings]
+repair:
+  # These plugins have no bridge.
+  - {if: 'host.sysctl[net.ipv4.ip_forward] is 0 and cni.plugin-types matches "^(calico|cilium-cni)$"', sysctl: net.ipv4.ip_forward, to: '1'}
+  - {if: 'host.sysctl[net.ipv4.ip_forward] is 0 and host.sysctl[net.bridge.bridge-nf-call-iptables] is 1', sysctl: net.ipv4.ip_forward, to: '1'}
+  - changes:
+      - {module: br_netfilter, to: present}
+      - {sysctl: net.bridge.bridge-nf-call-iptables, to: '1'}
+      - {if: 'host.sysctl[net.ipv4.ip_forward] is 0', sysctl: net.ipv4.ip_forward, to: '1'}
 steps:
   - text: Load br_netfilter and set ip_forward and bridge-nf-call-iptables to 1.
     command: modprobe br_netfilter && sysctl -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1

@@ -25,6 +25,11 @@ supports:
   - strong: seen host.log.inotify within 10 minutes
 prior: 0.15
 decidedBy: [host.kernel-settings, kubelet.journal]
+repair:
+  changes:
+    - {if: 'host.sysctl[fs.inotify.max_user_instances] below 8192', sysctl: fs.inotify.max_user_instances, to: '8192'}
+    - {if: 'host.sysctl[fs.inotify.max_user_watches] below 1048576', sysctl: fs.inotify.max_user_watches, to: '1048576'}
+    - {unit: '{unit.kubelet}', do: restart}
 steps:
   - text: Raise the fs.inotify limits.
     command: sysctl -w fs.inotify.max_user_instances=8192 fs.inotify.max_user_watches=1048576

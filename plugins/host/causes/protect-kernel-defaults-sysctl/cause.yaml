@@ -31,6 +31,15 @@ supports:
   - hint: seen host.log.protect-kernel-setting
 prior: 0.2
 decidedBy: [host.kernel-settings, kubelet.config, kubelet.journal]
+repair:
+  changes:
+    - {sysctl: vm.overcommit_memory, to: '1'}
+    - {sysctl: vm.panic_on_oom, to: '0'}
+    - {sysctl: kernel.panic, to: '10'}
+    - {sysctl: kernel.panic_on_oops, to: '1'}
+    - {sysctl: kernel.keys.root_maxkeys, to: '1000000'}
+    - {sysctl: kernel.keys.root_maxbytes, to: '25000000'}
+    - {unit: '{unit.kubelet}', do: restart}
 steps:
   - text: Write the required sysctls to a file in /etc/sysctl.d and apply them.
     command: printf 'vm.overcommit_memory = 1\nvm.panic_on_oom = 0\nkernel.panic = 10\nkernel.panic_on_oops = 1\nkernel.keys.root_maxkeys = 1000000\nkernel.keys.root_maxbytes = 25000000\n' >> /etc/sysctl.d/90-kubelet.conf && sysctl --system

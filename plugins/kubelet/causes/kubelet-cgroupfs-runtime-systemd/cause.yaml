@@ -32,6 +32,7 @@ contradicts:
 prior: 0.3
 explains: [static-pods, cni, kube-proxy, tigera-operator]
 decidedBy: [kubelet.config, runtime.config]
+repair: {if: runtime.cgroup-driver is systemd, setting: cgroupDriver, in: '{path.kubelet-config}', to: systemd}
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: grep cgroupDriver {path.kubelet-config}; containerd config dump | grep SystemdCgroup

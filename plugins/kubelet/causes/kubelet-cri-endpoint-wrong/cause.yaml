@@ -44,6 +44,7 @@ contradicts:
   - strong: runtime.unit-active in [inactive, failed]
 prior: 0.2
 decidedBy: [kubelet.named-files, kubelet.flags, kubelet.config, runtime.sockets]
+repair: {if: runtime.name is containerd, flag: --container-runtime-endpoint, in: kubelet, to: 'unix:///run/containerd/containerd.sock'}
 steps:
   - text: Compare the configured runtime endpoint with the existing sockets.
     command: grep -rn -i 'container-\?runtime-\?endpoint' {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet; ls -l /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock

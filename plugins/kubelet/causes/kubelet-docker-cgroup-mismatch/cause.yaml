@@ -46,6 +46,7 @@ contradicts:
   - {if: kubelet.healthz is ok, weight: 2}
 prior: 0.3
 decidedBy: [runtime.docker-info, kubelet.config]
+repair: {if: runtime.docker-cgroup-driver is systemd, setting: cgroupDriver, in: '{path.kubelet-config}', to: systemd}
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: docker info 2>/dev/null | grep -i 'cgroup driver'; grep cgroupDriver {path.kubelet-config}

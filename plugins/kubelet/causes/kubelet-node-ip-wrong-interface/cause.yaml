@@ -32,6 +32,8 @@ contradicts:
 prior: 0.3
 explains: [kubelet.node-ip, firewall.kubelets, apiserver.node-addresses, cni.text.logs-not-found]
 decidedBy: [kubelet.node-ip, apiserver.objects]
+# With two addresses, the other one would be lost.
+repair: {if: 'not kubelet.node-ip contains ","', flag: --node-ip, in: '{path.kubelet-flags}', to: '{object.expected}'}
 steps:
   - text: Compare the InternalIP of each Node with the addresses of its interfaces.
     command: kubectl get nodes -o wide; ip -4 -br address

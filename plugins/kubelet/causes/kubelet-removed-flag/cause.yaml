@@ -35,6 +35,7 @@ contradicts:
   - strong: kubelet.healthz is ok
 prior: 0.3
 decidedBy: [kubelet.journal, kubelet.flags, kubelet.unit-files]
+repair: {if: seen kubelet.log.unknown-flag, flag: '{seen.flag}', in: kubelet, do: correct}
 steps:
   - text: Find the file that sets the unknown kubelet flag.
     command: grep -rsn -- {seen.flag} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /usr/lib/systemd/system/kubelet.service.d

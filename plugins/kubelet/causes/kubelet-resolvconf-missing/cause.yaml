@@ -28,6 +28,8 @@ contradicts:
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
 decidedBy: [kubelet.named-files, kubelet.config, kubelet.journal]
+# A resolver on the loopback address would make CoreDNS forward to itself.
+repair: {if: 'network.nameserver exists and not network.nameserver matches ^127\.', setting: resolvConf, in: '{path.kubelet-config}', to: /etc/resolv.conf}
 steps:
   - text: Check resolvConf and which resolv.conf files exist.
     command: grep -i resolvConf {path.kubelet-config}; ls -lL /run/systemd/resolve/resolv.conf /etc/resolv.conf

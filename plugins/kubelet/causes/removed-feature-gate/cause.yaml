@@ -37,6 +37,14 @@ supports:
   - {if: seen kubelet.log.feature-gate-kubeadm, weight: 2.5}
 prior: 0.3
 decidedBy: [kubelet.journal, apiserver.log, kubelet.config, static-pods.manifests]
+repair:
+  - {if: 'seen kubelet.log.feature-gate-refused in [apiserver.log]', setting: 'featureGates.{seen.gate}', in: kube-apiserver, do: correct}
+  - {if: 'seen kubelet.log.feature-gate-refused in [controller-manager.log]', setting: 'featureGates.{seen.gate}', in: kube-controller-manager, do: correct}
+  - {if: 'seen kubelet.log.feature-gate-refused in [scheduler.log]', setting: 'featureGates.{seen.gate}', in: kube-scheduler, do: correct}
+  - if: {all: [seen kubelet.log.feature-gate-refused, 'kubelet.unit-sub is auto-restart or kubelet.unit-active in [activating, failed]']}
+    setting: 'featureGates.{seen.gate}'
+    in: kubelet
+    do: correct
 steps:
   - text: Find where the feature gate is set.
     command: grep -rn {seen.gate} {path.manifests} {path.kubelet-config} {path.kubelet-flags} /etc/default/kubelet

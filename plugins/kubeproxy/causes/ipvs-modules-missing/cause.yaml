@@ -27,6 +27,14 @@ supports:
   - moderate: check kube-proxy.ipvs-modules is degraded
 prior: 0.2
 decidedBy: [kube-proxy.log, host.kernel-settings, kube-proxy.health]
+repair:
+  changes:
+    - {module: ip_vs, to: present}
+    - {module: ip_vs_rr, to: present}
+    - {module: ip_vs_wrr, to: present}
+    - {module: ip_vs_sh, to: present}
+    - {module: nf_conntrack, to: present}
+    - {apiObject: DaemonSet kube-system/kube-proxy, do: restart}
 steps:
   - text: Check that the ip_vs and nf_conntrack modules and the ipset tool are available.
     command: lsmod | grep -E 'ip_vs|nf_conntrack'; ipset --version

@@ -19,6 +19,10 @@ excludedBy: host.sysctl[net.bridge.bridge-nf-call-iptables] is 0 and cni.plugin-
 prior: 0.3
 explains: [connectivity]
 decidedBy: [connectivity.results]
+repair:
+  changes:
+    - {module: br_netfilter, to: present}
+    - {sysctl: net.bridge.bridge-nf-call-iptables, to: '1'}
 steps:
   - text: 'Load br_netfilter and set this sysctl to 1, also in /etc/modules-load.d and /etc/sysctl.d.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -12,6 +12,11 @@ proof: network.absent-file is /etc/hosts
 prior: 0.1
 explains: [network, kubelet]
 decidedBy: [network.names]
+repair:
+  file: /etc/hosts
+  to: |
+    127.0.0.1 localhost
+    ::1 localhost
 steps:
   - text: Restore /etc/hosts from a backup if there is one, or recreate it.
     command: ls -l /etc/hosts*; [ -e /etc/hosts ] || printf '127.0.0.1 localhost\n::1 localhost\n' > /etc/hosts

@@ -17,6 +17,15 @@ proof: check network.local-balancer is failed
 prior: 0.2
 explains: [network, kubelet]
 decidedBy: [network.local-balancer, apiserver.health]
+repair:
+  if:
+    all:
+      - network.local-balancer-file is /etc/nginx/nginx.conf
+      - network.upstream-address differs from apiserver.flag-advertise-address of another node
+  file: /etc/nginx/nginx.conf
+  do: replace
+  old: 'server {network.upstream-address}:'
+  to: 'server {other.apiserver.flag-advertise-address}:'
 steps:
   - text: Set the control plane addresses in the "server" lines of the load balancer configuration.
     command: vi {network.local-balancer-file}

@@ -21,6 +21,13 @@ contradicts:
 prior: 0.15
 explains: [cni, kube-proxy]
 decidedBy: [network.managers]
+# Without the plus sign, the devices that other files exclude would become managed.
+repair:
+  if: network.nm-state[*] exists
+  file: /etc/NetworkManager/conf.d/gordian-kubernetes.conf
+  to: |
+    [keyfile]
+    unmanaged-devices+=interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:flannel*;interface-name:cni*;interface-name:cilium*;interface-name:lxc*;interface-name:kube-ipvs*
 steps:
   - text: Check the state of the CNI interfaces in NetworkManager.
     command: nmcli device

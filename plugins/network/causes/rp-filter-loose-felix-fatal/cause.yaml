@@ -16,6 +16,7 @@ supports:
 prior: 0.2
 explains: [felix, cni, kube-proxy]
 decidedBy: [network.addresses, cni.agent-log]
+repair: {sysctl: net.ipv4.conf.all.rp_filter, to: '1'}
 steps:
   - text: Set rp_filter to 1 in /etc/sysctl.d/99-calico.conf and apply it.
     command: printf 'net.ipv4.conf.all.rp_filter = 1\nnet.ipv4.conf.default.rp_filter = 1\n' >> /etc/sysctl.d/99-calico.conf && sysctl --system

@@ -43,6 +43,13 @@ contradicts:
 prior: 0.2
 explains: [network, kubelet]
 decidedBy: [network.addresses]
+repair:
+  if: {all: ['etcd.host-listens-peer not in [0.0.0.0, 127.0.0.1, "[::]", "[::1]"]', apiserver.flag-secure-port is "6443"]}
+  changes:
+    - {flag: --advertise-address, in: '{path.manifests}/kube-apiserver.yaml', to: '{etcd.host-listens-peer}'}
+    - setting: metadata.annotations.kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint
+      in: '{path.manifests}/kube-apiserver.yaml'
+      to: '{etcd.host-listens-peer}:6443'
 steps:
   - text: Back up kube-apiserver.yaml outside the manifests directory.
     command: cp -a {path.manifests}/kube-apiserver.yaml /root/

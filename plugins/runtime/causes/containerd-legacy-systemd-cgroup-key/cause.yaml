@@ -33,6 +33,19 @@ contradicts:
   - moderate: runtime.version-major at least 2
 prior: 0.3
 decidedBy: [runtime.plugin-errors, runtime.journal, runtime.config-file]
+repair:
+  if: runtime.file-version is 2 and runtime.file-legacy-systemd-cgroup is true
+  changes:
+    - {setting: 'plugins."io.containerd.grpc.v1.cri".systemd_cgroup', in: '{path.runtime-settings}', to: 'false'}
+    # A table for runc replaces the built-in one.
+    - if: kubelet.cgroup-driver is systemd
+      setting: plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.runtime_type
+      in: '{path.runtime-settings}'
+      to: io.containerd.runc.v2
+    - if: kubelet.cgroup-driver is systemd
+      setting: plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options.SystemdCgroup
+      in: '{path.runtime-settings}'
+      to: 'true'
 steps:
   - text: Check the status of the containerd CRI plugin.
     command: ctr plugins ls -d id==cri

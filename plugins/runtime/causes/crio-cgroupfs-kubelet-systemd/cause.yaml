@@ -22,6 +22,12 @@ contradicts:
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
 decidedBy: [runtime.crio-config, kubelet.config]
+repair:
+  file: /etc/crio/crio.conf.d/99-gordian-cgroup.conf
+  to: |
+    [crio.runtime]
+    cgroup_manager = "systemd"
+    conmon_cgroup = "pod"
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: crio config 2>/dev/null | grep cgroup_manager; grep cgroupDriver {path.kubelet-config}

@@ -35,6 +35,10 @@ contradicts:
   - hint: runtime.cgroup-driver exists
 prior: 0.1
 decidedBy: [runtime.cri-info, runtime.journal, kubelet.journal]
+repair:
+  if: runtime.name is containerd and runtime.answer is not ok and runtime.process-state in [S, R, T]
+  unit: '{unit.runtime}'
+  do: restart
 steps:
   - text: Check the runtime response time.
     command: time timeout 10 crictl ps > /dev/null

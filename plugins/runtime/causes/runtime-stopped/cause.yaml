@@ -40,6 +40,7 @@ contradicts:
   - strong: seen kubelet.log.dockershim-socket
 prior: 0.25
 decidedBy: [runtime.units, runtime.journal]
+repair: {if: 'runtime.name in [containerd, crio, docker, cri-docker]', unit: '{runtime.name}', to: running}
 steps:
   - text: Check the journal for what stopped the runtime and why.
     command: journalctl -u containerd -u crio -u docker -n 50 --no-pager

@@ -45,6 +45,17 @@ supports:
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
 decidedBy: [runtime.images, runtime.journal]
+repair:
+  if: runtime.name is containerd and runtime.file-present is true and runtime.local-sandbox-image exists
+  changes:
+    - if: runtime.file-version is 2
+      setting: plugins."io.containerd.grpc.v1.cri".sandbox_image
+      in: '{path.runtime-settings}'
+      to: '{runtime.local-sandbox-image}'
+    - if: 'runtime.file-version in [3, 4]'
+      setting: plugins."io.containerd.cri.v1.images".pinned_images.sandbox
+      in: '{path.runtime-settings}'
+      to: '{runtime.local-sandbox-image}'
 steps:
   - text: Check whether the configured pause image is among the images on the node.
     command: ctr -n k8s.io images ls -q | grep pause

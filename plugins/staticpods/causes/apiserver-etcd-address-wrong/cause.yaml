@@ -19,6 +19,11 @@ supports:
   - strong: static-pods.other-etcd exists
 prior: 0.2
 decidedBy: [static-pods.named, apiserver.log]
+repair:
+  if: etcd.host-listens-client contains https://127.0.0.1:2379
+  flag: --etcd-servers
+  in: '{path.manifests}/kube-apiserver.yaml'
+  to: https://127.0.0.1:2379
 steps:
   - text: Compare --etcd-servers with --listen-client-urls.
     command: grep -H -e --etcd-servers -e --listen-client-urls {path.manifests}/*.yaml

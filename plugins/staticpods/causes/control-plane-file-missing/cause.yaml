@@ -32,6 +32,14 @@ contradicts:
   - moderate: seen apiserver.log.encryption-file-missing
 prior: 0.25
 decidedBy: [static-pods.named, etcd.log, apiserver.log]
+repair:
+  if: every static-pods.absent-file matches "^{path.pki}/(apiserver-etcd-client|apiserver-kubelet-client|front-proxy-client|etcd/server|etcd/peer)\.(crt|key)$"
+  changes:
+    - {if: 'static-pods.absent-file contains "/apiserver-etcd-client."', file: '{path.pki}/apiserver-etcd-client.crt', do: regenerate}
+    - {if: 'static-pods.absent-file contains "/apiserver-kubelet-client."', file: '{path.pki}/apiserver-kubelet-client.crt', do: regenerate}
+    - {if: 'static-pods.absent-file contains "/front-proxy-client."', file: '{path.pki}/front-proxy-client.crt', do: regenerate}
+    - {if: 'static-pods.absent-file contains "/etcd/server."', file: '{path.pki}/etcd/server.crt', do: regenerate}
+    - {if: 'static-pods.absent-file contains "/etcd/peer."', file: '{path.pki}/etcd/peer.crt', do: regenerate}
 steps:
   - text: Find the missing file's path in the pod logs.
     command: grep -h 'no such file' /var/log/pods/kube-system_*/*/*.log | tail -n 5

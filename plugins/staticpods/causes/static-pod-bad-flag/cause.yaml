@@ -53,6 +53,7 @@ contradicts:
   - {if: seen kubelet.log.feature-gate-refused, weight: 3}
 prior: 0.3
 decidedBy: [apiserver.log, etcd.log, static-pods.manifests]
+repair: {if: seen static-pods.log.bad-flag, flag: '{seen.flag}', in: '{object.in}', do: correct}
 steps:
   - text: Find the rejected flag in the static pod manifests.
     command: grep -n -- {seen.flag} {path.manifests}/*.yaml

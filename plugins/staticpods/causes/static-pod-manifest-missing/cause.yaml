@@ -83,6 +83,16 @@ contradicts:
     weight: 3
 prior: 0.3
 decidedBy: [static-pods.manifests, static-pods.control-plane]
+repair:
+  # The API server's manifest may have had settings that kubeadm does not know, such as its encryption.
+  - if: {all: ['kubelet.static-pod-path matches ^{path.manifests}/?$', 'static-pods.has-manifest[kube-apiserver] is true', 'static-pods.running[kube-apiserver] is true']}
+    changes:
+      - {if: 'static-pods.no-manifest[kube-scheduler] exists', file: '{path.manifests}/kube-scheduler.yaml', do: regenerate}
+      - {if: 'static-pods.no-manifest[kube-controller-manager] exists', file: '{path.manifests}/kube-controller-manager.yaml', do: regenerate}
+  - if: {all: [kubelet.static-pod-path exists, 'not kubelet.static-pod-path matches ^{path.manifests}/?$', apiserver.manifest-file is present]}
+    setting: staticPodPath
+    in: '{path.kubelet-config}'
+    to: '{path.manifests}'
 steps:
   - text: 'Search for the manifest: kubeadm keeps backups in {path.kubernetes}/tmp.'
     command: find {path.kubernetes} /root {path.kubelet} -name '*.yaml' -newermt '-400 days'

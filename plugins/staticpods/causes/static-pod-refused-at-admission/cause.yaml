@@ -22,6 +22,7 @@ supports:
   - strong: seen static-pods.log.refused-at-admission
 prior: 0.2
 decidedBy: [kubelet.journal, static-pods.control-plane]
+repair: {unit: '{unit.kubelet}', do: restart}
 steps:
   - text: Check the kubelet log to see why the pod was rejected.
     command: journalctl -u {unit.kubelet} --no-pager | grep -i -E 'admit|admission|preempt' | tail -n 5

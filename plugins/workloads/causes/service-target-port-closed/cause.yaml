@@ -12,6 +12,12 @@ proof: workloads.closed-port exists and workloads.listening-ports exists
 prior: 0.3
 explains: [workloads.target-ports]
 decidedBy: [connectivity.endpoints]
+repair:
+  if: workloads.listening-ports matches "^[0-9]+$"
+  apiField: spec.ports*.targetPort
+  in: 'Service {object.namespace}/{object.owner}'
+  old: '{object.actual}'
+  to: '{object.expected}'
 steps:
   - text: Set targetPort to the port of the application, or make the application listen on that port on all addresses.
     command: kubectl -n {your.namespace} describe service {your.name}

@@ -149,7 +149,7 @@ class InsufficientCapacity(Incident):
     def plan(self):
         self.resource = self.pick("resource", ["cpu", "memory"])
         self.application = self.pick_application()
-        self.answers["request"] = "50m" if self.resource == "cpu" else "64Mi"
+        self.answers["value"] = "50m" if self.resource == "cpu" else "64Mi"
         return self.cause(f"api deployment {self.application}", [], rf"(?is)\A(?=.*{self.resource})(?=.*(insufficient|request|enough))", "", "pending workload-unschedulable")
 
     def happen(self):

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "diagnose/combinedfix.h"
+#include "remedy/combinedfix.h"
 
 #include "core/fixing/workaround.h"
 #include "core/lists.h"
@@ -22,7 +22,7 @@ bool canBeCombined(const CauseVerdict &cause)
 {
     return !cause.fixes.isEmpty() && std::ranges::count(cause.fixes, cause.fixes.first().id, &Fix::id) == 1
         && !isWorkaround(cause.fixes.first()) && cause.fixes.first().node == cause.node
-        && cause.fixes.first().options.isEmpty()
+        && cause.fixes.first().options.isEmpty() && cause.fixes.first().reverts.isEmpty()
         && std::ranges::is_partitioned(cause.fixes.first().actions, precedesRestarts)
         && std::ranges::none_of(cause.fixes.first().actions,
                                 [](const Action &each) { return each.verb == u"stop"; });
@@ -58,6 +58,8 @@ Fix combined(Fix fix, const Fix &other)
     fix.id += QLatin1String("-and-") + other.id;
     fix.title = joined(fix.title, "; ", other.title);
     fix.effect = joined(fix.effect, " ", other.effect);
+    // The verification of a pack's fix decides by itself.
+    fix.trial = std::min(fix.trial, other.trial);
     absorb(fix, other);
     return fix;
 }
@@ -177,9 +179,13 @@ void joinFixes(QVector<CauseVerdict> &causes, const std::function<bool(const QSt
     }
 }
 
-void offerCombinedFixes(QVector<CauseVerdict> &causes,
-                        const std::function<bool(qsizetype, qsizetype)> &shareOutage)
+void offerCombinedFixes(QVector<CauseVerdict> &causes, const QStringList &outages)
 {
+    const auto shareOutage = [&](const CauseVerdict &one, const CauseVerdict &other) {
+        return std::ranges::any_of(outages, [&](const QString &each) {
+            return one.explains.contains(each) && other.explains.contains(each);
+        });
+    };
     QSet<QString> nodes;
     for (CauseVerdict &first : causes) {
         if (first.confidence != Confidence::Confirmed || !canBeCombined(first)
@@ -190,8 +196,7 @@ void offerCombinedFixes(QVector<CauseVerdict> &causes,
         Fix fix = first.fixes.first();
         for (const CauseVerdict &other : std::as_const(causes)) {
             if (other.node == first.node && other.confidence == Confidence::Confirmed && canBeCombined(other)
-                && !fix.id.contains(other.fixes.first().id)
-                && shareOutage(&first - causes.constData(), &other - causes.constData())) {
+                && !fix.id.contains(other.fixes.first().id) && shareOutage(first, other)) {
                 fix = combined(fix, other.fixes.first());
             }
         }

@@ -13,9 +13,8 @@ namespace gordian {
 
 /// Where several root causes keep the same component on one node down, offers one fix for all of them, ahead
 /// of their own: every edit first, then the restarts, verified once. Fixes that do anything after a restart
-/// are not combined. `shareOutage` takes two indexes of `causes`.
-void offerCombinedFixes(QVector<CauseVerdict> &causes,
-                        const std::function<bool(qsizetype, qsizetype)> &shareOutage);
+/// are not combined. `outages` are the symptoms that show a component to be down.
+void offerCombinedFixes(QVector<CauseVerdict> &causes, const QStringList &outages);
 
 /// Gives each cause the parts of its fixes for every node on which that cause, or another with the same
 /// object, has them: by stage, and control plane nodes first, since the others depend on them. Moves all but
