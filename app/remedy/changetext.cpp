@@ -55,12 +55,11 @@ LocalizedText wordsFor(const Change &change)
     case Operation::Remove:
         return change.object.kind == ObjectKind::File
             ? bilingual("Set {name} aside", "Убрать {name} в резервную копию")
-            : bilingual("Remove {object}", "Удалить {object}");
+            : change.object.in.isEmpty() || change.object.kind == ObjectKind::Rule
+            ? bilingual("Remove {name}", "Удалить {name}")
+            : bilingual("Remove {name} from {in}", "Удалить {name} из {in}");
     case Operation::Rename:
-        return change.value.isEmpty()
-            ? bilingual("Correct the name of {object}, or remove it if it is obsolete",
-                        "Исправить имя {object} или удалить, если эта настройка устарела")
-            : bilingual("Rename {object} to {value}", "Переименовать {object} в {value}");
+        return bilingual("Rename {object} to {value}", "Переименовать {object} в {value}");
     case Operation::Replace:
         return bilingual("Edit {name}", "Изменить {name}");
     case Operation::Move:

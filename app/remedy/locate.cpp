@@ -242,7 +242,7 @@ bool isMentioned(const ObjectRef &object, const ObjectRef &named, const QString 
     case ObjectKind::Rule:
         return mentions(text, name.startsWith(u"-t ") ? name.section(u' ', 2) : name);
     case ObjectKind::Route:
-        return mentions(text, name) && !name.startsWith(u"default");
+        return named.kind == ObjectKind::Route && mentions(text, name) && !name.startsWith(u"default");
     case ObjectKind::Sysctl:
         return mentions(QString(text).replace(u'/', u'.'), name);
     case ObjectKind::Link:
@@ -255,7 +255,10 @@ bool isMentioned(const ObjectRef &object, const ObjectRef &named, const QString 
 /// The objects of `group` that `fault` has in its words.
 QVector<ObjectRef> mentionedIn(const ObjectGroup &group, const Fault &fault)
 {
-    const QString text = QStringList{fault.object.name, fault.object.in, fault.actual}.join(u' ');
+    // What follows "≠" is the right state.
+    const QString text =
+        QStringList{fault.object.name.section(u'≠', 0, 0), fault.object.in, fault.actual.section(u'≠', 0, 0)}
+            .join(u' ');
     QVector<ObjectRef> found;
     if (const auto object = apiNameOf(group.in); object && group.kind == ObjectKind::ApiField) {
         // Controllers name the Service or the policy that they write a rule for.

@@ -125,7 +125,7 @@ private:
     bool mayChangeUnasked(const Change &change) const;
     Changed differencesOf(const CauseVerdict &cause) const;
     std::optional<Change> draftFor(const CauseVerdict &cause, const Changed &differences) const;
-    QVector<ObjectRef> objectsAround(const CauseVerdict &cause, const ObjectRef &own) const;
+    std::optional<Change> draftNear(const CauseVerdict &cause) const;
     std::optional<Change> firstLocated(const QVector<ObjectRef> &objects, const CauseVerdict &cause) const;
     std::optional<Change> replacementOfPod(const ObjectRef &object) const;
     std::optional<Change> knownChange(const CauseVerdict &cause, Change draft) const;
@@ -199,14 +199,14 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
     if (own.kind == ObjectKind::Program && !currentValueOf({cause.node, manifest}, m_context).isEmpty()) {
         objects.append(manifest);
     }
-    const auto draft = firstLocated(objects, cause);
-    return draft ? draft : firstLocated(objectsAround(cause, own), cause);
+    return firstLocated(objects, cause);
 }
 
 /// For an object that cannot be changed as it is named: what it mentions, or the workload of the program that
-/// fails.
-QVector<ObjectRef> OfferChooser::objectsAround(const CauseVerdict &cause, const ObjectRef &own) const
+/// fails. That is enough for an editor, but not for an offer.
+std::optional<Change> OfferChooser::draftNear(const CauseVerdict &cause) const
 {
+    const ObjectRef own = m_evidence.hasUntrustedObject(cause) ? ObjectRef() : cause.fault.object;
     const Fault trusted{own, m_evidence.isUntrusted(cause) ? QString() : cause.fault.actual, {}, {}, {}, {}};
     QVector<ObjectRef> objects = own.name.isEmpty() || isInPod(own)
         ? QVector<ObjectRef>()
@@ -215,7 +215,7 @@ QVector<ObjectRef> OfferChooser::objectsAround(const CauseVerdict &cause, const 
     for (const ObjectRef &workload : component ? workloadsOf(*component, m_context) : QVector<ObjectRef>()) {
         objects << inNamespaceOf(workload, own) << workload;
     }
-    return objects;
+    return firstLocated(objects, cause);
 }
 
 std::optional<Change> OfferChooser::firstLocated(const QVector<ObjectRef> &objects,
@@ -294,6 +294,7 @@ QVector<Fix> OfferChooser::fixesAskingForValue(Change change) const
                      .pattern = uR"(\S+)"_s};
     option.candidates += change.value.isEmpty() ? QStringList() : QStringList{change.value};
     change.value = u'{' + placeholderOf(option) + u'}';
+    change.source = ValueSource::Operator;
     QVector<Fix> parts = isSettingOrFlag(change) || change.object.kind == ObjectKind::ApiField
         ? fixesOf(change)
         : QVector<Fix>();
@@ -370,6 +371,9 @@ void OfferChooser::chooseFor(CauseVerdict &cause) const
     }
     addReverts(cause, differences);
     if (!draft) {
+        const auto near = draftNear(cause);
+        cause.editor = near && m_evidence.isQueried(near->node) ? std::optional(editorFor(*near, m_context))
+                                                                : std::nullopt;
         return;
     }
     cause.editor = editorFor(*draft, m_context);

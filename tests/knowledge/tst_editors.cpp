@@ -144,6 +144,20 @@ private slots:
                   "200\n",
             "routing-rule-diverts-pod-traffic", removal, {removal});
 
+        const QByteArray routes =
+            "=== probe network.addresses exit 0\n=== section routes\nprohibit 10.96.0.0/24\n"
+            "10.244.1.0/24 via 10.244.1.0 dev vxlan0 onlink\n";
+        const QString prohibited = u"remove prohibit 10.96.0.0/24"_s;
+        row("a route among other words",
+            droppedBy("no-route", "eth0 | 10.96.0.1 → prohibit 10.96.0.0/24") + routes, "pod-route-unusable",
+            prohibited, {prohibited});
+        row("only the right route is collected",
+            droppedBy(
+                "no-route",
+                "lo | 10.244.1.5 → local 10.244.1.0/24 dev lo (≠ 10.244.1.0/24 via 10.244.1.0 dev vxlan0)")
+                + routes,
+            "pod-route-unusable", {});
+
         const QByteArray inPod =
             droppedBy("pod-route", "pod 10.244.0.5 eth0 | 10.244.1.5 → default via 10.244.0.254 dev eth0")
             + "=== objects\n";

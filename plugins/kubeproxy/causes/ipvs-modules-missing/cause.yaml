@@ -34,7 +34,6 @@ repair:
     - {module: ip_vs_wrr, to: present}
     - {module: ip_vs_sh, to: present}
     - {module: nf_conntrack, to: present}
-    - {apiObject: DaemonSet kube-system/kube-proxy, do: restart}
 steps:
   - text: Check that the ip_vs and nf_conntrack modules and the ipset tool are available.
     command: lsmod | grep -E 'ip_vs|nf_conntrack'; ipset --version
