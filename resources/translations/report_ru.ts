@@ -572,6 +572,10 @@
         <translation>Исправление вручную</translation>
     </message>
     <message>
+        <source>Gordian offers to repair or restart what the diagnosis shows to need it: %1.</source>
+        <translation>Gordian предлагает исправить или перезапустить то, на что указывает диагностика: %1.</translation>
+    </message>
+    <message>
         <source>Automated fix</source>
         <translation>Автоматическое исправление</translation>
     </message>

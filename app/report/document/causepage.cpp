@@ -9,7 +9,6 @@
 #include "knowledge/expressions.h"
 #include "knowledge/objectfixes.h"
 #include "knowledge/runbookindex.h"
-#include "remedy/changetext.h"
 #include "report/document/distributionpage.h"
 
 #include <QRegularExpression>
@@ -135,20 +134,22 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
     return found;
 }
 
-/// One for each of its repairs, or else for each object whose right state it names.
-QVector<QVector<Change>> repairsOf(const CauseRule &cause)
+/// Those of its repairs, or else those whose right state it names.
+QStringList repairedObjectsOf(const CauseRule &cause)
 {
-    QVector<QVector<Change>> repairs = mapped(
-        cause.repairs, [](const RepairRule &each) { return mapped(each.changes, &ChangeRule::change); });
-    for (const ObjectRule &each : repairs.isEmpty() ? cause.objects : QVector<ObjectRule>()) {
-        const Fault &fault = each.fault;
-        const ObjectKind kind = fault.object.kind;
-        if (!fault.expected.isEmpty()
+    QStringList names;
+    for (const RepairRule &repair : cause.repairs) {
+        names += mapped(repair.changes, [](const ChangeRule &each) { return each.change.object.name; });
+    }
+    for (const ObjectRule &each : cause.repairs.isEmpty() ? cause.objects : QVector<ObjectRule>()) {
+        const ObjectKind kind = each.fault.object.kind;
+        if (!each.fault.expected.isEmpty()
             && (kind == ObjectKind::Unit || kind == ObjectKind::Sysctl || kind == ObjectKind::Module)) {
-            repairs.append({{{}, fault.object, Operation::Set, fault.expected}});
+            names << each.fault.object.name;
         }
     }
-    return repairs;
+    names.removeDuplicates();
+    return names;
 }
 
 class Page {
@@ -243,15 +244,12 @@ private:
             lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
                          .arg(fix.id, said(fix.title), said(fix.effect), m_phrases.risk(fix.risk));
         }
-        QStringList repairs;
-        for (const QVector<Change> &changes : repairsOf(m_cause)) {
-            QStringList titles = mapped(changes, [this](const Change &each) { return said(titleOf(each)); });
-            titles.removeDuplicates();
-            repairs << QStringLiteral("- %1.\n").arg(titles.join(u". "));
-        }
-        repairs.removeDuplicates();
-        if (!repairs.isEmpty() && (lines.isEmpty() || !m_cause.repairs.isEmpty())) {
-            lines += repairs.join(QString()) + QLatin1String("\n      gordianctl fix plan NODE\n\n");
+        const QStringList objects = repairedObjectsOf(m_cause);
+        if (!objects.isEmpty() && (lines.isEmpty() || !m_cause.repairs.isEmpty())) {
+            const QString text = m_phrases.say(QT_TRANSLATE_NOOP(
+                "report", "Gordian offers to repair or restart what the diagnosis shows to need it: %1."));
+            lines += QStringLiteral("- %1\n\n      gordianctl fix plan NODE\n\n")
+                         .arg(text.arg(u'`' + filled(objects.join(u"`, `")) + u'`'));
         }
         return lines.isEmpty()
             ? lines
