@@ -57,13 +57,9 @@ QString replaceablePodAt(const FactStore &facts, const QString &address)
         : QString();
 }
 
-void addOffers(RuleEvaluator &eval, const QVector<Symptom> &symptoms, Diagnosis &diagnosis)
+void addOffers(RuleEvaluator &eval, const Graded &graded, Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();
-    QStringList outages;
-    for (const Symptom &each : symptoms) {
-        outages += each.isDown() ? QStringList{each.id()} : QStringList();
-    }
     chooseOffers(
         diagnosis, RemedyContext::of(facts.investigated(), diagnosis, facts.knowledge()),
         {[&](const AssessedChange &change) { return fixesForChange(eval, change); },
@@ -71,7 +67,10 @@ void addOffers(RuleEvaluator &eval, const QVector<Symptom> &symptoms, Diagnosis 
          [&](const CauseVerdict &cause) { return hasObjectFromTenantText(facts, cause); },
          [&](const QString &address) { return replaceablePodAt(facts, address); },
          [&](const QString &node) { return facts.isQueried(node.isEmpty() ? diagnosis.apiNode : node); },
-         [&](const QString &node) { return servesApi(eval, node); }, outages});
+         [&](const QString &node) { return servesApi(eval, node); },
+         [&](const CauseVerdict &cause) {
+             return graded.outages.values({cause.node, cause.id});
+         }});
 }
 
 /// Returns the undecided items, without the candidates.
@@ -101,7 +100,7 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     diagnosis.state =
         std::make_shared<ClusterState>(addChangeCauses(eval, catalog, impact, symptoms, diagnosis));
     diagnosis.apiNode = apiNodeOf(eval, symptoms);
-    addOffers(eval, symptoms, diagnosis);
+    addOffers(eval, graded, diagnosis);
     for (CauseVerdict &cause : diagnosis.causes) {
         cause.proof = eval.textRenderer().withSources(cause.proof);
         cause.supports = eval.textRenderer().withSources(cause.supports);

@@ -106,14 +106,16 @@ QVector<Fix> partsOfIncident(const Fix &fix, const CauseVerdict &cause, const QV
     return parts;
 }
 
-/// Whether `fix` changes every API field that `other` does, in the same way.
+/// Whether `fix` changes every API field that `other` does, and `other` does nothing else.
 bool includesApiEdits(const Fix &fix, const Fix &other)
 {
+    const auto fieldOf = [](const Action &edit) {
+        return std::tuple(edit.kind, edit.apiObject, edit.field, mapped(edit.changes, &TextChange::path));
+    };
     return !other.actions.isEmpty() && std::ranges::all_of(other.actions, [&](const Action &edit) {
-        return edit.kind == Action::Kind::ApiEdit
-            && std::ranges::any_of(fix.actions, [&](const Action &each) {
-                   return each.apiObject == edit.apiObject && each.changes == edit.changes;
-               });
+        return edit.isFollowUp
+            || (edit.kind == Action::Kind::ApiEdit
+                && std::ranges::contains(fix.actions, fieldOf(edit), fieldOf));
     });
 }
 
@@ -179,12 +181,11 @@ void joinFixes(QVector<CauseVerdict> &causes, const std::function<bool(const QSt
     }
 }
 
-void offerCombinedFixes(QVector<CauseVerdict> &causes, const QStringList &outages)
+void offerCombinedFixes(QVector<CauseVerdict> &causes, const OutagesOfCause &outagesOf)
 {
     const auto shareOutage = [&](const CauseVerdict &one, const CauseVerdict &other) {
-        return std::ranges::any_of(outages, [&](const QString &each) {
-            return one.explains.contains(each) && other.explains.contains(each);
-        });
+        return std::ranges::any_of(outagesOf(one),
+                                   [&](const QString &each) { return outagesOf(other).contains(each); });
     };
     QSet<QString> nodes;
     for (CauseVerdict &first : causes) {

@@ -11,10 +11,13 @@
 
 namespace gordian {
 
+/// The symptoms of the components that a cause keeps down.
+using OutagesOfCause = std::function<QStringList(const CauseVerdict &)>;
+
 /// Where several root causes keep the same component on one node down, offers one fix for all of them, ahead
 /// of their own: every edit first, then the restarts, verified once. Fixes that do anything after a restart
-/// are not combined. `outages` are the symptoms that show a component to be down.
-void offerCombinedFixes(QVector<CauseVerdict> &causes, const QStringList &outages);
+/// are not combined.
+void offerCombinedFixes(QVector<CauseVerdict> &causes, const OutagesOfCause &outagesOf);
 
 /// Gives each cause the parts of its fixes for every node on which that cause, or another with the same
 /// object, has them: by stage, and control plane nodes first, since the others depend on them. Moves all but

@@ -9,7 +9,6 @@
 #include "core/text/glob.h"
 #include "knowledge/knowledgebase.h"
 #include "remedy/changetext.h"
-#include "remedy/combinedfix.h"
 #include "remedy/editor.h"
 #include "remedy/locate.h"
 #include "remedy/objectnames.h"
@@ -427,7 +426,7 @@ void chooseOffers(Diagnosis &diagnosis, const RemedyContext &context, const Offe
         }
     }
     numberNamesakes(diagnosis.causes);
-    offerCombinedFixes(diagnosis.causes, evidence.outages);
+    offerCombinedFixes(diagnosis.causes, evidence.outagesOf);
     joinFixes(diagnosis.causes, evidence.isControlPlane);
 }
 

@@ -5,6 +5,7 @@
 // The step after the verdict: which fixes each cause offers, in which order, and its editor (ADR 39). Pure;
 // any thread.
 
+#include "remedy/combinedfix.h"
 #include "remedy/reverts.h"
 
 namespace gordian {
@@ -22,7 +23,7 @@ struct OfferEvidence {
     /// Whether the node, or for an empty ID the API, was read by Gordian itself.
     std::function<bool(const QString &node)> isQueried;
     std::function<bool(const QString &node)> isControlPlane;
-    QStringList outages; ///< the symptoms ("node/check") that show a component to be down
+    OutagesOfCause outagesOf;
 };
 
 /// Adds repairs, reverts and other changes to the packs' fixes that the causes have, joins those of one

@@ -646,6 +646,20 @@ void TestFixes::isOfferedForVariant_data()
     QTest::newRow("an audit policy") << "apiserver-file-not-mounted"
                                      << "sick-live.case"
                                      << "mount-apiserver-file";
+    const auto problem = [](const char *name, const char *fix) {
+        QTest::newRow(name) << QString(QLatin1String("derived.workloads.") + QLatin1String(name)) << ""
+                            << fix;
+    };
+    problem("oversized-request", "set-resources-requests-cpu");
+    problem("memory-limit-exceeded", "set-resources-limits-memory");
+    problem("image-absent", "set-image");
+    problem("image-name-invalid", "set-image");
+    problem("image-wrong-platform", "set-image");
+    problem("probe-on-closed-port", "set-readinessprobe-httpget-port");
+    problem("wrong-target-port", "set-targetport");
+    problem("stopped-provisioner", "set-spec-replicas");
+    problem("paused-rollout", "set-spec-paused");
+    problem("wrong-selector", "set-spec-selector-app");
     QTest::newRow("a bridge that is down") << "pod-path-link-down"
                                            << "sick-bridge.case"
                                            << "set-cni0";
@@ -659,7 +673,7 @@ void TestFixes::isOfferedForVariant()
     QFETCH(const QString, fix);
     QVector<Fix> offers;
     offersOf(cause, form, fix, &offers);
-    QCOMPARE(offers.size(), 1);
+    QVERIFY(form.isEmpty() ? !offers.isEmpty() : offers.size() == 1); // a problem has several fixtures
     verifyFilledIn(offers.first());
 }
 

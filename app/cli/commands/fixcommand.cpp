@@ -94,6 +94,15 @@ void printDamage(const FixRun &fixRun, const FixRunner &runner, const Arguments 
     }
 }
 
+/// Only while something is wrong.
+std::optional<CauseVerdict> earlierOffer(const QString &id, const Investigation &investigation)
+{
+    const Diagnosis &now = investigation.diagnosis();
+    return isIdOfChange(id) && std::ranges::any_of(now.findings, isFaulty, &Finding::health) ? outrankedOffer(
+               id, now, RemedyContext::of(investigation.currentCase(), now, investigation.knowledge()))
+                                                                                             : std::nullopt;
+}
+
 } // namespace
 
 FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
@@ -295,12 +304,14 @@ void FixCommand::makePlan()
         }
         return;
     }
+    // A hash covers the cause too, so that first gets time to come back.
+    const bool isDue = m_arguments.yes.isEmpty() || (m_causeDeadline && m_causeDeadline->hasExpired());
     if (m_arguments.fix.isEmpty() && m_arguments.fixVerb == FixVerb::Apply) {
         printVerdict(reportInput(), m_arguments, {},
                      {CliText::tr("No automated fix is available. No changes were made.")}, m_terminal,
                      m_phrases);
         end(withReports(exitCodeFor(m_investigation.diagnosis(), m_arguments.failOn)));
-    } else if (const auto earlier = earlierOffer()) {
+    } else if (const auto earlier = isDue ? earlierOffer(m_arguments.fix, m_investigation) : std::nullopt) {
         m_terminal.say(CliText::tr("The diagnosis no longer ranks the cause of %1 first.")
                            .arg(Terminal::harmless(m_arguments.fix)));
         reportPlanning(m_fixRunner.plan(*earlier, earlier->fixes.first()));
@@ -312,18 +323,6 @@ void FixCommand::makePlan()
         m_terminal.print(rankedCauseLines(m_investigation.diagnosis(), m_phrases));
         end(ExitCode::UsageOrInternal);
     }
-}
-
-/// Only while something is wrong. A hash covers the cause too, so with one it first gets time to come back.
-std::optional<CauseVerdict> FixCommand::earlierOffer() const
-{
-    const Diagnosis &now = m_investigation.diagnosis();
-    const bool isDue = m_arguments.yes.isEmpty() || (m_causeDeadline && m_causeDeadline->hasExpired());
-    return isDue && isIdOfChange(m_arguments.fix)
-            && std::ranges::any_of(now.findings, isFaulty, &Finding::health)
-        ? outrankedOffer(m_arguments.fix, now,
-                         RemedyContext::of(m_investigation.currentCase(), now, m_investigation.knowledge()))
-        : std::nullopt;
 }
 
 /// With a hash, the user has seen it already.

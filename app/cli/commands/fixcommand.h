@@ -47,7 +47,6 @@ private:
     void reportPlanning(const Result<void> &begun);
     void askToPassPointOfNoReturn();
     bool printIfPastRollback();
-    std::optional<CauseVerdict> earlierOffer() const;
     bool causeMayStillAppear();
     void onPlanReady(const Plan &plan);
     void onFixRunFinished(const FixRunResult &end);

@@ -103,6 +103,7 @@ public:
     }
     QVector<Finding> run(const Hypotheses &hypotheses);
     QVector<CauseVerdict> leadsAmong(const Hypotheses &hypotheses) const;
+    decltype(Graded::outages) outages() const;
 
 private:
     bool isWorkload(const Candidate &candidate) const
@@ -562,6 +563,19 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
     return findings;
 }
 
+decltype(Graded::outages) Grader::outages() const
+{
+    decltype(Graded::outages) found;
+    for (const Candidate &cause : m_selected) {
+        for (const Symptom *each : cause.explained) {
+            if (each->isDown()) {
+                found.insert({cause.verdict.node, cause.verdict.id}, each->id());
+            }
+        }
+    }
+    return found;
+}
+
 } // namespace
 
 Graded gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypotheses &hypotheses,
@@ -569,7 +583,7 @@ Graded gradeHypotheses(const FactStore &facts, const Impact &impact, const Hypot
 {
     diagnosis.dismissed = hypotheses.dismissed;
     Grader grader(facts, impact, diagnosis);
-    return {grader.run(hypotheses), grader.leadsAmong(hypotheses)};
+    return {grader.run(hypotheses), grader.leadsAmong(hypotheses), grader.outages()};
 }
 
 } // namespace gordian

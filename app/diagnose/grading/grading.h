@@ -13,6 +13,9 @@ struct Graded {
     QVector<Finding> findings; ///< the error symptoms that are not just a consequence
     /// Causes with an abnormal line of their own, but too little to be named. The best supported first.
     QVector<CauseVerdict> leads;
+    /// By the node and the ID of a cause, the symptoms of components that it keeps down, even if they are
+    /// attributed to a nearer cause.
+    QMultiHash<std::pair<QString, QString>, QString> outages;
 };
 
 /// Fills `causes` and `dismissed`.

@@ -308,8 +308,8 @@ void ObjectCauses::addSymptoms(QVector<Symptom> &symptoms)
         CauseVerdict &verdict = group.hypothesis.verdict;
         if (group.isGraded && group.hasCause()) {
             verdict.fixes = fixesForProblem(m_eval, verdict, group.match.operands);
-            verdict.repair = facts.isQueried(m_source) ? repairOf(*m_store, group.failures.first().problem)
-                                                       : KnownRepair();
+            verdict.repair =
+                facts.isQueried(m_source) ? repairOf(*m_store, group.failures.first()) : KnownRepair();
             verdict.repair.needsDecision |= !verdict.fixes.isEmpty(); // which knows what else it takes
         }
         verdict.id = ids.of(verdict.id, verdict.fault.object.name + u' ' + verdict.fault.object.in);

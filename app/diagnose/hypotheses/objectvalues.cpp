@@ -50,6 +50,19 @@ QString editablePath(const kube::Store &store, const kube::Problem &problem)
     return isEditable ? QString(problem.field).replace(u'[', u'.').remove(u']') : QString();
 }
 
+/// `path` is as editablePath() gives it. Null if there is no such field.
+const Json *fieldAt(const Json &object, const QString &path)
+{
+    const Json *field = &object;
+    for (const QString &key : path.split(u'.')) {
+        bool isIndex = false;
+        const std::size_t index = key.toUInt(&isIndex);
+        field = isIndex && index < jsonItems(*field).size() ? &jsonItems(*field).at(index)
+                                                            : &valueAt(*field, key.toStdString());
+    }
+    return field->is_null() ? nullptr : field;
+}
+
 ObjectLink linkTo(const kube::Store &store, const kube::Ref &ref)
 {
     const kube::Object *object = store.find(ref);
@@ -104,27 +117,27 @@ QMap<QString, QString> operandsOf(const kube::Store &store, const kube::Failure 
     return values;
 }
 
-KnownRepair repairOf(const kube::Store &store, const kube::Problem &problem)
+KnownRepair repairOf(const kube::Store &store, const kube::Failure &failure)
 {
+    const kube::Problem &problem = failure.problem;
     const QString path = editablePath(store, problem);
     if (!path.startsWith(u"spec.")) {
         return {};
     }
-    Json::json_pointer place;
-    for (const QString &key : path.split(u'.')) {
-        place /= key.toStdString();
+    const Json *now = fieldAt(store.find(problem.culprit)->json(), path);
+    // The store keeps more of a pod than of its template.
+    if (!now && !failure.pods.isEmpty()) {
+        now = fieldAt(failure.pods.first()->json(), path.section(u"template."_s, 1));
     }
-    const Json &object = store.find(problem.culprit)->json();
-    const bool isOfKey =
-        object.contains(place) && object.at(place).is_object() && !problem.replacement.isEmpty();
-    place = isOfKey ? place / problem.detail.toStdString() : place;
-    if (!object.contains(place) || object.at(place).is_structured()) {
+    const bool isOfKey = now && now->is_object() && !problem.replacement.isEmpty();
+    now = isOfKey ? &valueAt(*now, problem.detail.toStdString()) : now;
+    if (!now || now->is_null() || now->is_structured()) {
         return {};
     }
     const ObjectRef field{ObjectKind::ApiField,
                           isOfKey ? QString(problem.field + u'.' + problem.detail) : problem.field,
                           problem.culprit.text()};
-    const QString current = isOfKey ? jsonText(object.at(place)) : problem.actual;
+    const QString current = isOfKey ? jsonText(*now) : problem.actual;
     // Only the operator knows whether a workload was stopped on purpose.
     return {.changes = {{{}, field, Operation::Set, problem.replacement, current, ValueSource::Rule}},
             .needsDecision = isOfKey || problem.replacement.isEmpty()

@@ -17,7 +17,7 @@ namespace gordian {
 QMap<QString, QString> operandsOf(const kube::Store &store, const kube::Failure &failure);
 
 /// The change of its field, if that has a single value.
-KnownRepair repairOf(const kube::Store &store, const kube::Problem &problem);
+KnownRepair repairOf(const kube::Store &store, const kube::Failure &failure);
 
 QVector<Evidence> proofOf(const FactStore &facts, const kube::Problem &problem);
 
