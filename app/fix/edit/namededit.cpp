@@ -50,6 +50,11 @@ Result<QByteArray> withKeyRenamed(const QByteArray &before, TextFormat format, c
         return has(old, renamed) ? failure(ErrorCode::NothingToDo)
                                  : cannotChange("there is no setting %1", "настройки %1 нет", name);
     }
+    // The last of two flags would silently win.
+    if (renamed.startsWith(u"--") && has(old, renamed)) {
+        return cannotChange("%1 is already set; remove one of the two instead",
+                            "%1 уже задан; вместо этого удалите один из двух флагов", renamed);
+    }
     qsizetype at = before.indexOf(key);
     for (int tried = 0; at >= 0 && tried < kMaxOccurrences; ++tried, at = before.indexOf(key, at + 1)) {
         QByteArray after = QByteArray(before).replace(at, key.size(), change.to);

@@ -31,6 +31,7 @@ void addRows(std::initializer_list<QByteArrayList> rows)
 /// Points the fix's first action at the fixture and drops the others.
 Fix inSandbox(Fix fix, const FixSandbox &scene)
 {
+    fix.actions.removeIf([](const Action &each) { return each.isFollowUp; });
     fix.actions.resize(1);
     Action &action = fix.actions.first();
     for (QString *text : {&action.file, &action.replacedBy, &action.check}) {
@@ -41,6 +42,22 @@ Fix inSandbox(Fix fix, const FixSandbox &scene)
     fix.verification.command = QStringLiteral("true");
     fix.distribution.places.insert(QStringLiteral("path.etcd-data"), scene.path(QStringLiteral("data")));
     return fix;
+}
+
+/// Edits for the fixture of static-pod-bad-flag. Go's flag package prints one dash for two.
+QMap<QString, QString> rejecting(const QString &log, const QString &flag)
+{
+    const QString last = QStringLiteral("=== probe apiserver.health");
+    const QString manifest =
+        QStringLiteral(
+            "=== probe static-pods.manifests exit 0\n=== section /etc/kubernetes/manifests/%1.yaml\n"
+            "kind: Pod\nmetadata: {name: %1}\nspec:\n  containers:\n  - command:\n    - %1\n    - %2=a\n")
+            .arg(log == u"etcd.log" ? u"etcd" : u"kube-apiserver",
+                 flag.startsWith(u"--") ? flag : QString(u'-' + flag));
+    return {{QStringLiteral("apiserver.log"), log},
+            {QStringLiteral("--etcd-server"), flag},
+            {last, manifest + last},
+            {QStringLiteral("runs etcd\n"), {}}};
 }
 
 bool isRefused(const Plan &plan, RefusalReason refusalReason)
@@ -115,7 +132,7 @@ void TestFixLimits::correctsOrRemovesOnlyKnownFlags_data()
         {"apiserver.log", "--authorization-modes", "to --authorization-mode"},
         {"apiserver.log", "--encryption-provider-confg", "to --encryption-provider-config"},
         {"apiserver.log", "--experimental-encryption-provider-config", "to --encryption-provider-config"},
-        {"apiserver.log", "--insecure-port", "from the manifest"},
+        {"apiserver.log", "--insecure-port", "from /etc/kubernetes/manifests/kube-apiserver.yaml"},
         {"apiserver.log", "--authorization-config", ""},
         {"apiserver.log", "--authz", ""},
         {"apiserver.log", "--data_dir", ""},
@@ -127,10 +144,7 @@ void TestFixLimits::correctsOrRemovesOnlyKnownFlags()
     QFETCH(QString, log);
     QFETCH(QString, flag);
     QFETCH(QString, title);
-    const auto fixes = offers(QStringLiteral("static-pod-bad-flag"),
-                              {{QStringLiteral("apiserver.log"), log},
-                               {QStringLiteral("--etcd-server"), flag},
-                               {QStringLiteral("runs etcd\n"), {}}});
+    const auto fixes = offers(QStringLiteral("static-pod-bad-flag"), rejecting(log, flag));
     QCOMPARE(fixes.size(), title.isEmpty() ? 0 : 1);
     QVERIFY(title.isEmpty() || fixes.first().title.in({}).endsWith(title));
 }
@@ -138,7 +152,11 @@ void TestFixLimits::correctsOrRemovesOnlyKnownFlags()
 void TestFixLimits::keepsTheValueOfACorrectedFlag()
 {
     FixSandbox scene;
-    const Fix fix = inSandbox(offers(QStringLiteral("static-pod-bad-flag")).value(0), scene);
+    const Fix fix =
+        inSandbox(offers(QStringLiteral("static-pod-bad-flag"),
+                         rejecting(QStringLiteral("apiserver.log"), QStringLiteral("--etcd-server")))
+                      .value(0),
+                  scene);
     const auto manifest = QStringLiteral("etc/manifests/kube-apiserver.yaml");
     scene.put(manifest, "- --etcd-server=a\n- --etcd-servers-overrides=b\n");
     const Plan plan = scene.plan(fix);
@@ -146,7 +164,7 @@ void TestFixLimits::keepsTheValueOfACorrectedFlag()
     QCOMPARE(plan.actions.last().after, "- --etcd-servers=a\n- --etcd-servers-overrides=b\n");
 
     scene.put(manifest, "- --etcd-servers=b\n- --etcd-server=a\n");
-    QVERIFY(isRefused(scene.plan(fix), RefusalReason::CheckFailed));
+    QVERIFY(isRefused(scene.plan(fix), RefusalReason::CannotEdit));
 }
 
 void TestFixLimits::neverRemovesAnUnreadableValue()
