@@ -422,8 +422,10 @@ QVector<Change> placesOf(const Change &wanted, const RemedyContext &context)
     if (isExact) {
         const ObjectGroup *own = containers.value(0);
         places.emplace_back(wanted).current = currentValueOf(wanted, context);
+        const StateItem *item = own ? findBy(context.knowledge.state(), own->item, &StateItem::id) : nullptr;
         // A flag or a drop-in of the same program would override it.
-        containers = own && own->in.startsWith(u'/') && wanted.operation == Operation::Set
+        containers =
+            item && !item->name.isEmpty() && own->in.startsWith(u'/') && wanted.operation == Operation::Set
             ? containersOf({object.kind, {}, own->owner}, wanted.node, context)
             : QVector<const ObjectGroup *>();
         containers.removeAll(own);

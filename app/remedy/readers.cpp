@@ -127,14 +127,16 @@ QVector<Fix> readersOfUnit(const Change &change, const RemedyContext &context)
     const Distribution &there = context.distributionOf(change.node);
     const QString unit = effectiveUnit(change.object.name, there);
     const QString pod = unit.section(u"static-pod:"_s, 1);
-    QVector<Fix> readers =
-        declaredReaders(there.filled(u"{path.manifests}/%1.yaml"_s.arg(pod)), there, context.knowledge);
-    if (pod.isEmpty()) {
-        const FixRule *rule = findIf(context.knowledge.fixes(), [&](const FixRule &each) {
-            const Action first = each.fix.actions.value(0);
-            return !each.reads.isEmpty() && first.verb == u"restart" && there.filled(first.unit) == unit;
-        });
-        readers = rule && change.value != u"stopped" ? QVector{filledReader(*rule, there)} : QVector<Fix>();
+    const FixRule *rule = findIf(context.knowledge.fixes(), [&](const FixRule &each) {
+        const Action first = each.fix.actions.value(0);
+        return !each.reads.isEmpty() && first.verb == u"restart" && there.filled(first.unit) == unit;
+    });
+    QVector<Fix> readers;
+    if (!pod.isEmpty()) {
+        readers =
+            declaredReaders(there.filled(u"{path.manifests}/%1.yaml"_s.arg(pod)), there, context.knowledge);
+    } else if (rule && change.value != u"stopped") {
+        readers << filledReader(*rule, there);
     }
     for (Fix &reader : readers) {
         reader.actions = change.operation == Operation::Restart ? reader.actions.mid(1) : QVector<Action>();
