@@ -86,6 +86,7 @@ void TestFixRunPanel::appliesAndRollsBack()
     const QByteArray before = scene.everything();
     UiHarness harness(scene);
     QSignalSpy wanted(&harness.presenter, &FixRunPresenter::rediagnoseRequested);
+    QSignalSpy judging(&harness.presenter, &FixRunPresenter::clusterChanged);
     QVERIFY(harness.previews());
     harness.button("applyFix")->click();
     QCOMPARE(harness.presenter.phase(), Phase::Working);
@@ -97,7 +98,7 @@ void TestFixRunPanel::appliesAndRollsBack()
     QVERIFY(scene.text(QStringLiteral("etc/config.toml")).contains("NoNewKeyring = true"));
     QVERIFY(harness.presenter.log().text().contains(QStringLiteral("\nrenewed")));
     QVERIFY(!harness.presenter.log().text().contains(QStringLiteral("absent"))); // no digests
-    QCOMPARE(wanted.size(), 1);
+    QTRY_COMPARE(judging.size(), 1);
     harness.button("rollBackFix")->click();
     QVERIFY(harness.confirmsRollback());
     QCOMPARE(harness.presenter.words().headline(),
@@ -109,7 +110,7 @@ void TestFixRunPanel::appliesAndRollsBack()
     QVERIFY2(lastStep.startsWith(u"Returning services") && lastStep.contains(u"kubelet"),
              qPrintable(lastStep));
     QVERIFY(!harness.offers("rollBackFix") && harness.offers("closeFix"));
-    QCOMPARE(wanted.size(), 2);
+    QCOMPARE(wanted.size(), 1);
 }
 
 void TestFixRunPanel::rollbackWaitsForConfirmation()
