@@ -1,9 +1,11 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """Checks how a report states its causes, whether or not they are right."""
+import pathlib
 import re
 
 HEADLINE_LIMIT = 120
+OUTSIDE = {line.split("\t")[0] for line in pathlib.Path(__file__).with_name("outside-causes.tsv").read_text().splitlines()[1:]}
 COMMON_WORDS = {"missing", "invalid", "not", "running", "present", "yaml", "conf", "toml", "crt", "daemonset", "deployment", "kube-system"}
 # Text in single quotes, and the two operands of iptables' --tcp-flags.
 LITERAL = re.compile(r"'[^']*'|--tcp-flags(?: (?:(?:SYN|ACK|FIN|RST|URG|PSH),?)+){2}")
@@ -41,7 +43,7 @@ def evidence_names_objects(report):
 
 
 def offer_of(cause):
-    return "fix offered" if "fix" in cause else "editor" if "editor" in cause else "manual steps"
+    return "fix offered" if "fix" in cause else "editor" if "editor" in cause else "outside" if cause["id"] in OUTSIDE else "manual steps"
 
 
 def offers(report):
@@ -50,9 +52,18 @@ def offers(report):
     return [offer_of(each) for each in report["causes"] if any(each is first for first in first_nodes)]
 
 
+def foreign_steps(report):
+    for cause in with_evidence(report):
+        changes = cause.get("fix", {}).get("changes", [])
+        steps = " ".join(step["text"] for step in cause["steps"])
+        if changes and "{option." not in changes[0].get("value", "") and not cause["fix"]["workaround"] and changes[0]["name"] not in steps:
+            yield f"the manual steps of {cause['id']} do not come from its change"
+
+
 def defects(report):
     stated = [each for each in report["causes"] if each["confidence"] != "possible"]
     yield from (f"{each['id']} has no object" for each in stated if not each.get("object", {}).get("name"))
+    yield from foreign_steps(report)
     # The confidence comes before the colon.
     if stated and len(headline := report["headline"].get("why", "").partition(": ")[2]) > HEADLINE_LIMIT:
         yield f"the headline has {len(headline)} characters"

@@ -40,6 +40,15 @@ def expand_case(path):
         case.executescript("UPDATE artifact SET output = stored(output), errors = stored(errors); PRAGMA page_size = 65536; VACUUM")
 
 
+def has_api_lists(path):
+    """Gordian looks up workloads and pods in them. A case lacks them if the API was down, or if it is older than they are."""
+    if path.suffix != ".gordian":
+        return False
+    with contextlib.closing(sqlite3.connect(path)) as case:
+        runs = [json.loads(text) for (text,) in case.execute("SELECT json FROM artifact WHERE probe = 'workloads.api-objects'")]
+    return any(run["state"] == "collected" and run.get("exitCode", 0) == 0 for run in runs)
+
+
 def save_input(directory, name, group, source, truths, **notes):
     """Copies a case file or a bundle directory to `directory`, next to NAME.json with its ground truth."""
     directory.mkdir(parents=True, exist_ok=True)

@@ -45,10 +45,10 @@ def by_confidence(results):
 
 
 def offers(results):
-    fixes = [("Live, the first cause", each) for _, score in results for each in score.offers[:1]]
-    fixes += [("Live, every stated cause", each) for _, score in results for each in score.offers]
+    fixes = [(f"Live, {'with' if entry['hasApiLists'] else 'without'} the API lists", each) for entry, score in results for each in score.offers]
     quotes = [("Live, confirmed", "names the object" if each else "does not") for _, score in results for each in score.names_objects]
-    return "\n".join([counted("Causes", ["fix offered", "editor", "manual steps"], fixes), counted("Evidence of causes", ["names the object", "does not"], quotes)])
+    return "\n".join([counted("Stated causes", ["fix offered", "editor", "outside", "manual steps"], fixes),
+                      counted("Evidence of causes", ["names the object", "does not"], quotes)])
 
 
 def is_network(attempt):
