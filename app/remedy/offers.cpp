@@ -124,7 +124,7 @@ private:
     bool mayChangeUnasked(const Change &change) const;
     Changed differencesOf(const CauseVerdict &cause) const;
     std::optional<Change> draftFor(const CauseVerdict &cause, const Changed &differences) const;
-    std::optional<Change> draftNear(const CauseVerdict &cause) const;
+    std::optional<ChangeEditor> editorNear(const CauseVerdict &cause) const;
     std::optional<Change> firstLocated(const QVector<ObjectRef> &objects, const CauseVerdict &cause) const;
     std::optional<Change> replacementOfPod(const ObjectRef &object) const;
     std::optional<Change> knownChange(const CauseVerdict &cause, Change draft) const;
@@ -203,7 +203,7 @@ std::optional<Change> OfferChooser::draftFor(const CauseVerdict &cause, const Ch
 
 /// For an object that cannot be changed as it is named: what it mentions, or the workload of the program that
 /// fails. That is enough for an editor, but not for an offer.
-std::optional<Change> OfferChooser::draftNear(const CauseVerdict &cause) const
+std::optional<ChangeEditor> OfferChooser::editorNear(const CauseVerdict &cause) const
 {
     const ObjectRef own = m_evidence.hasUntrustedObject(cause) ? ObjectRef() : cause.fault.object;
     const Fault trusted{own, m_evidence.isUntrusted(cause) ? QString() : cause.fault.actual, {}, {}, {}, {}};
@@ -214,7 +214,9 @@ std::optional<Change> OfferChooser::draftNear(const CauseVerdict &cause) const
     for (const ObjectRef &workload : component ? workloadsOf(*component, m_context) : QVector<ObjectRef>()) {
         objects << inNamespaceOf(workload, own) << workload;
     }
-    return firstLocated(objects, cause);
+    const auto draft = firstLocated(objects, cause);
+    return draft && m_evidence.isQueried(draft->node) ? std::optional(editorFor(*draft, m_context))
+                                                      : std::nullopt;
 }
 
 std::optional<Change> OfferChooser::firstLocated(const QVector<ObjectRef> &objects,
@@ -370,9 +372,7 @@ void OfferChooser::chooseFor(CauseVerdict &cause) const
     }
     addReverts(cause, differences);
     if (!draft) {
-        const auto near = draftNear(cause);
-        cause.editor = near && m_evidence.isQueried(near->node) ? std::optional(editorFor(*near, m_context))
-                                                                : std::nullopt;
+        cause.editor = editorNear(cause);
         return;
     }
     cause.editor = editorFor(*draft, m_context);

@@ -87,7 +87,7 @@ struct Change {
 struct KnownRepair {
     QVector<Change> changes; ///< remedy/locate.h finds the files and full names of their settings
     QString revision = {}; ///< of its rule (core/fixing/revision.h); empty if there is none
-    QStringList pathValues = {}; ///< as in Fix
+    QStringList pathValues; ///< as in Fix
     bool needsDecision = false; ///< its one change has no value, or one that the operator must confirm
 };
 

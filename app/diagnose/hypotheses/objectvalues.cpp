@@ -140,6 +140,7 @@ KnownRepair repairOf(const kube::Store &store, const kube::Failure &failure)
     const QString current = isOfKey ? jsonText(*now) : problem.actual;
     // Only the operator knows whether a workload was stopped on purpose.
     return {.changes = {{{}, field, Operation::Set, problem.replacement, current, ValueSource::Rule}},
+            .pathValues = {},
             .needsDecision = isOfKey || problem.replacement.isEmpty()
                 || problem.replacement != problem.expected || problem.field == u"spec.replicas"};
 }
